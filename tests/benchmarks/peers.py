@@ -68,6 +68,8 @@ def polars(program, sql, inputs, output):
 def spark(program, sql, inputs, output):
     from pyspark.sql import SparkSession
 
+    if "SPARK_JAVA_HOME" in os.environ:
+        os.environ["JAVA_HOME"] = os.environ["SPARK_JAVA_HOME"]
     settings = {
         "spark.driver.memory": "6g",
         "spark.ui.enabled": "false",

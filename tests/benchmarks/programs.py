@@ -174,14 +174,12 @@ PROGRAMS = [
         "A user-defined standard deviation for 10,000 keys",
         ["sales.parquet"],
         "SELECT product, sqrt(avg(score * score) - avg(score) * avg(score)) AS deviation FROM sales GROUP BY product",
-        max_rows=10**7,
     ),
     Program(
         "top",
         "The top 10 rows",
         ["sales.parquet"],
         "SELECT id, member, url, score FROM sales ORDER BY score DESC, id LIMIT 10",
-        max_rows=10**7,
     ),
     Program(
         "top-per-key",
@@ -197,7 +195,6 @@ PROGRAMS = [
         ["sales.parquet"],
         "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url"
         " LIKE '%/5%'",
-        max_rows=10**7,
     ),
     Program(
         "small-join",

@@ -29,6 +29,14 @@ class DefinitionError(Exception):
     """Reports a mistake in the definition of a job or in its arguments. Another attempt would not help."""
 
 
+class TooManyErrors(DefinitionError):
+    """Reports that more records were skipped than ``max_errors`` allows. The job fails as it does after a check."""
+
+
+#: The exit code of a job that has failed a check.
+CHECK_FAILED = 9
+
+
 class JobFailed(Exception):
     """Reports that a job has failed, was cancelled or was refused.
 

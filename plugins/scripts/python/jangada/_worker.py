@@ -16,7 +16,7 @@ from typing import Any, Iterator, Sequence
 
 from . import _forks, _package
 from ._code import _restore
-from ._errors import DefinitionError, describe
+from ._errors import DefinitionError, TooManyErrors, describe
 from ._operators import _reads, _task
 
 _MAX_BATCH_RECORDS = 1000
@@ -223,9 +223,8 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
         frames = frames or own
         link = link.__cause__ or link.__context__
     sys.stderr.write("".join(report.format()).replace(f'File "{_shipped("")}', 'File "'))
-    text = (str(error) if type(error) is DefinitionError else f"{type(error).__name__}: {error}")[
-        :_MAX_MESSAGE_LENGTH
-    ] + _advice(error)
+    is_own = type(error) in (DefinitionError, TooManyErrors)
+    text = (str(error) if is_own else f"{type(error).__name__}: {error}")[:_MAX_MESSAGE_LENGTH] + _advice(error)
     if isinstance(error, SystemExit):
         text = f"the job's code called sys.exit({error.code!r}), which would cut off the output"
     users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
@@ -240,12 +239,16 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
             " may be an earlier one"
             for each in task.record()
         )
-    elif type(error) is not DefinitionError:
+    elif not is_own:
         text += "".join(
             f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}"
             for each in task.record()
         )
-    return {"error": text.encode("utf-8", "backslashreplace").decode(), "permanent": isinstance(error, DefinitionError)}
+    return {
+        "error": text.encode("utf-8", "backslashreplace").decode(),
+        "permanent": isinstance(error, DefinitionError),
+        "requirement": isinstance(error, TooManyErrors),
+    }
 
 
 def _check(reads: _reads.Reads, libraries: dict[str, str]) -> None:

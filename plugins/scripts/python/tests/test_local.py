@@ -362,6 +362,23 @@ class StateCheckTest(unittest.TestCase):
 
 
 class OperatorsTest(unittest.TestCase):
+    def test_check_of_a_count_runs_for_an_empty_input(self):
+        def checked(text):
+            text.count().require("has lines", lambda count: count > 0)
+            return text
+
+        self.assertEqual(lines(checked), ["a"])
+        with self.assertRaisesRegex(Exception, "the check 'has lines' has failed for the value 0"):
+            lines(checked, "")
+
+    def test_positions_and_a_merged_broadcast(self):
+        def marked(text):
+            longest = text.map(len).broadcast_reduce(0, max)
+            padded = text.map(lambda line, width: line.rjust(width, "_"), longest)
+            return padded.zip_with_index()
+
+        self.assertEqual(lines(marked, "b\nçaa\nb\n"), ["__b\t0", "çaa\t1", "__b\t2"])
+
     def test_every_operator(self):
         result = run_local(jobs.operators, "to be or\r\nnot to be\n")
         self.assertEqual(

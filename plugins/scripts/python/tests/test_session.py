@@ -63,6 +63,10 @@ class ActionsTest(SessionTest):
             [(Day(datetime.date(2026, 1, 1)), 6), (Day(datetime.date(2026, 1, 2)), 4)],
         )
 
+    def test_lines_pass_through_a_command_and_are_numbered(self):
+        lines = session.read_text(self.file("in", "b\nça\n")).pipe("tr", "a-z", "A-Z")
+        self.assertEqual(lines.zip_with_index().collect(), [("B", 0), ("çA", 1)])
+
     def test_existing_output_names_the_option_of_a_session(self):
         session.of([1]).write_text(self.root / "out")
         with self.assertRaisesRegex(JobFailed, "pass overwrite=True"):
@@ -155,6 +159,24 @@ class ActionsTest(SessionTest):
                 yield record
 
         session.of([8]).flat_map(range).map_partitions(slow).discard(options=["--attempt-timeout=3s"])
+
+
+class NightlyTableTest(SessionTest):
+    def load(self, text, **options):
+        rows = session.read_csv(self.file("in.csv", "day,cents\n" + text), types={"day": str, "cents": int})
+        rows.count().require("has rows", lambda count: count > 0)
+        rows.write_parquet(self.root / "table", partition_by=["day"], **options)
+
+    def test_days_are_replaced_unless_a_check_fails(self):
+        self.load("a,1\nb,2\nc,3\n")
+        with self.assertRaisesRegex(JobFailed, "the check 'has rows' has failed for the value 0"):
+            self.load("", replace_partitions=["day=a"])
+        self.load("b,20\n", replace_partitions=["day=b", "day=c"])
+        options = "FORMAT parquet, PARTITION_BY day, REPLACE_PARTITIONS"
+        session.sql(f"COPY (SELECT 'd' AS day, 4::BIGINT AS cents) TO '{self.root}/table' ({options})")
+
+        rows = session.read_parquet(self.root / "table").collect()
+        self.assertCountEqual([(row["day"], row["cents"]) for row in rows], [("a", 1), ("b", 20), ("d", 4)])
 
 
 class BadDataTest(SessionTest):

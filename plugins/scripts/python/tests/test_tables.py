@@ -7,6 +7,7 @@ import io
 import math
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -16,6 +17,7 @@ from typing import Optional
 import jangada
 import pyarrow as pa
 import pyarrow.parquet as pq
+from jangada._operators import _task
 
 #: Values whose types CSV and JSON do not show.
 UNSEEN_IN_TEXT = {
@@ -59,6 +61,9 @@ class TablesTest(unittest.TestCase):
         self.write("t.json", "\n".join(objects))
 
         rows = self.session.read_csv("t.csv").collect()
+        for name in ("t.csv", "t.json"):  # A reader that may skip rows gets each as a line of JSON.
+            by_blocks, by_lines = (self.session.read_table(name, on_error=choice) for choice in ("fail", "skip"))
+            self.assertTrue(repr(by_blocks.collect()) == repr(by_lines.collect()), name)
         batches = self.session.read_csv("t.csv").map_batches(lambda table: table, size=50_000)
         self.assertEqual(batches.collect(), rows)
         self.assertEqual(self.session.read_csv("t.csv").to_arrow().to_pylist(), rows)
@@ -77,16 +82,45 @@ class TablesTest(unittest.TestCase):
         self.assertEqual(self.session.read_avro("t").to_arrow().to_pylist(), rows)
         self.assertEqual(self.session.read_avro("t").map_batches(lambda table: table).collect(), rows)
 
-    def test_copy_gets_blocks_and_counts_their_rows(self):
+    def test_copy_and_filter_pass_on_batches_and_count_their_rows(self):
         self.write("t.csv", "n\n" + "1\n" * 20_000)
         table = self.session.read_csv("t.csv")
 
-        blocks = self.session._collect(table._as_batches())
-        counters = table.write_parquet("out").counters
+        for write in (table.write_parquet, table.filter(bool).write_parquet, table.filter(bool).write_csv):
+            counters = write("out", overwrite=True).counters
+            self.assertLess(counters["spilled.records"], 100)
+            self.assertIn(counters["map.input.records"], range(20_000, 20_200))
 
-        self.assertEqual(sum(map(len, blocks)), 20_000)
-        self.assertLess(len(blocks), 40)
-        self.assertIn(counters["map.input.records"], range(20_000, 20_040))
+    def test_rows_of_each_format_come_from_blocks(self):
+        self.write("t/a.csv", "n,k\n1,a\n")
+        self.write("t/b.jsonl", '{"n":2,"k":"a"}\n')
+        pq.write_table(pa.table({"n": [3], "k": ["a"]}), "t/c.parquet")
+        self.session.of([{"n": 4, "k": "a"}]).write_avro("avro", schema={"n": int, "k": str})
+
+        lines = self.session.read_table("t", "avro").map(lambda row: (row["n"], len(_task.current().parsed)))
+
+        self.assertCountEqual(lines.collect(), [(1, 0), (2, 0), (3, 0), (4, 0)])
+
+    def test_failure_shows_its_row(self):
+        self.write("t.csv", "n,day\n" + "1,2026-01-02\n" * 2000 + "0,2026-01-03\n")
+        shown = re.escape("on the record {'day': datetime.date(2026, 1, 3), 'n': 0} (file ") + ".*t.csv, offset 26006"
+
+        for choice in ("fail", "skip"):
+            with self.assertRaisesRegex(jangada.JobFailed, shown):
+                self.session.read_csv("t.csv", on_error=choice).map(lambda row: 1 / row["n"]).collect()
+
+    def test_filter_may_change_the_rows_that_it_keeps(self):
+        def changed(row):
+            if row["n"] == 2500:
+                row.update(n=0.5, late="x")
+            return row["n"] != 1
+
+        rows = self.session.read_csv(self.write("t.csv", "n\n" + "".join(f"{n}\n" for n in range(2501))))
+        rows.filter(changed).write_parquet("out")
+
+        table = pq.read_table("out")
+        self.assertEqual(repr(table.take([1, 2499]).to_pylist()), "[{'n': 2.0, 'late': None}, {'n': 0.5, 'late': 'x'}]")
+        self.assertEqual(rows.filter(changed).to_arrow(), table)
 
     def test_bad_row_in_a_block_is_named(self):
         self.write("t.csv", "n,at\n1,2026-01-02 00:00\nx,2026-01-02 00:00\n")
@@ -96,6 +130,29 @@ class TablesTest(unittest.TestCase):
             self.session.read_csv("t.csv", types={"n": int}).write_parquet("out")
         with self.assertRaisesRegex(jangada.JobFailed, "u.csv.*'at' has nanoseconds"):
             self.session.read_csv("u.csv", types={"at": "date_time"}).write_parquet("out")
+        rows = self.session.read_csv(self.write("v.csv", "at\n10:00:00\n10:00:00.000000001\n"), types={"at": "time"})
+        self.assertEqual(rows.first(), {"at": datetime.time(10)})
+        with self.assertRaisesRegex(jangada.JobFailed, "'at'.*has nanoseconds.*v.csv, offset 12"):
+            rows.collect()
+
+    def test_take_does_not_reach_a_bad_row_after_the_first_block(self):
+        self.write("t.csv", "n\n" + "1\n" * 1500 + "x\n")
+        self.assertEqual(self.session.read_csv("t.csv", types={"n": int}).take(2), [{"n": 1}, {"n": 1}])
+
+    def test_rows_of_parquet_are_those_of_pyarrow(self):
+        columns = {
+            "n": [-(2**63), 0, None],
+            "x": [math.nan, -0.0, math.inf],
+            "text": ["", "São", "a"],
+            "day": [datetime.date.min, datetime.date.max, datetime.date(1969, 12, 31)],
+            "at": [datetime.datetime.min, datetime.datetime.max, datetime.datetime(1969, 12, 31, microsecond=1)],
+        }
+        table = pa.table({name: values * 400 for name, values in columns.items()})
+        pq.write_table(table, "t.parquet")
+
+        for uses_pyarrow in (True, False):
+            rows = self.session.read_parquet("t.parquet", use_pyarrow=uses_pyarrow).collect()
+            self.assertTrue(repr(rows) == repr(table.to_pylist()), uses_pyarrow)
 
     def test_values_as_people_save_them(self):
         path = self.write("a.csv", "city;n;day\nNA;1.200;31.01.2026\nBR;NA;-\nDE;9,50;01.02.2026\n")

@@ -114,6 +114,8 @@ def start(kind: str, value: Any) -> Any:
 
 
 def merge(kind: str, first: Any, second: Any) -> Any:
+    if type(first) is type(second) is int and kind in ("sum", "count"):
+        return first + second
     if first is None or second is None:
         return second if first is None else first
     if kind in ("min", "max"):

@@ -126,12 +126,16 @@ class Sources:
         self._options: dict[str, Any] = {}
         self._suppressed: set[str] = set()
         self._loop: Node | None = None
+        self._requirements: list[Node] = []
         #: Whether tables come from the engine, and not from the rows of a unit test.
         self._reads_blocks = True
 
     def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
         """Returns the members of a node that reads these inputs."""
         raise NotImplementedError
+
+    #: The output that the command line names. In a session, each write method names its own.
+    _output = ""
 
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> Any:
         """Handles a write method. `sink` adds its node, given the name of the output."""
@@ -142,6 +146,9 @@ class Sources:
             f"{_plan.label()} needs a session, because define only describes a job: use jangada.connect(), or write"
             " the data set"
         )
+
+    def _require(self, check: Node) -> None:
+        self._requirements.append(check)
 
     def _ask(self, *words: str) -> Any:
         """Returns the JSON that a command prints."""
@@ -178,23 +185,28 @@ class Sources:
 
     def _parsed(self, kind: str, inputs: Sequence[Any], parse: Callable, options: Mapping[str, Any]) -> DataSet[Any]:
         source, rejects = self._read(kind, inputs, options, ReadOptions)
-        stage = _functions.rows(parse, rejects)
+        stage = _functions.rows(parse, rejects, {})
         return DataSet(self, self._call(source, Function(stage, _values.pack, skips=bool(rejects))))
 
     def _table(self, kind: str, inputs: Sequence[Any], options: Mapping[str, Any]) -> DataSet[Any]:
         texts, converters = _tables.table_options(options)
         allowed = CsvOptions if kind in ("csv", "table") else TableOptions
         source, rejects = self._read(kind, inputs, options, allowed, options=texts, described=True)
-        stage = _functions.rows(_functions.table_row(converters), rejects)
+        # A skipped row is listed with its text, and JSON without detected types has no columns.
+        is_raw = texts.get("detect_types") == "false"
+        has_blocks = self._reads_blocks and not rejects and not (is_raw and kind in ("json", "table"))
+        source.members["blocks"] = "rows" if has_blocks else None
+        stage = _functions.rows(_functions.table_row, rejects, converters)
         notices, _ = self._read(kind, inputs, options, allowed, options=texts, described=True, footers=True)
         describing = functools.partial(_functions.described_columns, list(converters))
         schemas = self._call(notices, Function(describing, _values.pack))
         schemas.is_optional = notices.is_optional = True
         parsed = self._call(source, Function(stage, _values.pack, skips=bool(rejects)))
         rows: DataSet[Any] = DataSet(self, parsed, _tables.Origin((schemas,), keeps_columns=True))
-        if self._reads_blocks and not converters and not rejects and texts.get("detect_types") != "false":
-            rows._blocks, _ = self._read(kind, inputs, options, allowed, options=texts, described=True, blocks=True)
-            rows._blocks.is_optional = True
+        for content in ("columns", "counts") if has_blocks and not converters and not is_raw else ():
+            blocks, _ = self._read(kind, inputs, options, allowed, options=texts, described=True, blocks=content)
+            blocks.is_optional = True
+            rows._blocks[content] = blocks
         if not converters:
             rows._types = rows._columns = functools.partial(self._types, source, kind, None)
         return rows
@@ -455,12 +467,14 @@ def _is_table(value: Any) -> bool:
 
 def check_write_options(options: Mapping[str, Any]) -> None:
     for name in options.keys() - WriteOptions.__annotations__:
-        advice = (
-            "use partition_by" if name.startswith("partition") else f"see help(jangada.DataSet.{_plan.caller()[0]})"
-        )
-        raise DefinitionError(
-            f"{_plan.label()} has no option '{name}': {'use overwrite=True' if name == 'mode' else advice}"
-        )
+        advice = f"see help(jangada.DataSet.{_plan.caller()[0]})"
+        if name == "mode":
+            advice = "use overwrite=True, or replace_partitions=True to keep the other partitions of a table"
+        elif re.search("replace|overwrite|existing_data|append", name.lower()):
+            advice = "use replace_partitions=True with partition_by, or overwrite=True for the whole output"
+        elif name.startswith("partition"):
+            advice = "use partition_by"
+        raise DefinitionError(f"{_plan.label()} has no option '{name}': {advice}")
 
 
 def _decoded(text: bytes) -> str:
@@ -546,11 +560,12 @@ class JobBuilder(Sources):
 
 
 def build(
-    define: Callable[[JobBuilder], object], arguments: Mapping[str, str], is_local: bool = False
+    define: Callable[[JobBuilder], object], arguments: Mapping[str, str], is_local: bool = False, output: str = ""
 ) -> tuple[_plan.Plan, dict[str, Any]]:
     """Calls a definition, checks that it has used all arguments and data sets, and returns its plan and its options."""
     job = JobBuilder(arguments)
     job._reads_blocks = not is_local
+    job._output = output
     define(job)
     unknown = sorted(set(arguments) - job._known_arguments)
     if unknown:
@@ -558,11 +573,11 @@ def build(
         raise DefinitionError(f"unknown job argument '{unknown[0]}': the job takes {takes}")
     if not job._sinks:
         raise DefinitionError("the job has no output: call write_text(), another write method, save() or discard()")
-    used = set(_plan.ancestors(job._sinks))
+    used = set(_plan.ancestors([*job._sinks, *job._requirements]))
     for node in reversed(job._nodes):
         if node not in used and not node.is_optional:
             raise DefinitionError(
                 f"the result of {node.label} is never used: each operator returns a new data set, so write it or"
                 " remove the call"
             )
-    return _plan.Plan(job._sinks, job._suppressed), job._options
+    return _plan.Plan(job._sinks, job._suppressed, job._requirements), job._options

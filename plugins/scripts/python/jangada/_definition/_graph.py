@@ -61,6 +61,10 @@ U = TypeVar("U")
 E = TypeVar("E", bound="_Elements")
 Several = Union[Iterable[R], AsyncIterable[R], Awaitable[Iterable[R]]]
 Output = Union[str, "os.PathLike[str]", None]
+Partitions = Union[bool, str, Sequence[str]]
+
+#: The message of a failed check shows this many characters of its record.
+_MAX_SHOWN = 500
 
 #: What users of PySpark, Dask and Ray Data try first.
 _EQUIVALENTS = {
@@ -107,6 +111,13 @@ _EQUIVALENTS = {
         "as_pairs().map_values(start).reduce(merge), where start makes a total of one value",
     ),
     **dict.fromkeys(("persist", "materialize"), "cache()"),
+    **dict.fromkeys(("partition_by", "partitioned_by"), "write_parquet(partition_by=[...])"),
+    **dict.fromkeys(
+        ("replace_partitions", "overwrite_partitions", "insert_into"),
+        "write_parquet(partition_by=[...], replace_partitions=True)",
+    ),
+    **dict.fromkeys(("expect", "check", "validate", "ensure"), "require(name, condition)"),
+    "transform": "map_partitions(f)",
 }
 
 
@@ -122,6 +133,8 @@ class Owner(Protocol):
     def _finish(self, sink: Callable[[str | None], Node], output: Any, options: Mapping[str, Any]) -> Any: ...
 
     def _collect(self, records: Node) -> list: ...
+
+    def _require(self, check: Node) -> None: ...
 
     def of(self, records: Iterable[T]) -> DataSet[T]: ...
 
@@ -242,8 +255,8 @@ class _Elements:
         self._origin = origin
         #: A node with the same records as Arrow tables, if they come from such tables.
         self._batches: Node | None = None
-        #: A node that reads the same rows as blocks of columns, if they are those of a table that the engine decodes.
-        self._blocks: Node | None = None
+        #: The nodes that read the same rows as blocks, by their content, if the engine decodes their table.
+        self._blocks: dict[str, Node] = {}
         #: Returns the types of the columns without a job, if the records are the rows of a table.
         self._types: Callable[[], dict[str, str]] | None = None
         #: Like `_types`, but also after a filter, whose function could have changed the rows.
@@ -302,16 +315,16 @@ class _Elements:
             check(function, may_be_async=True), _plan.label(), options, self._node.is_located, is_class
         )
 
-    def _from_blocks(self, stage: Stage) -> Node | None:
+    def _from_blocks(self, content: str, stage: Stage) -> Node | None:
         """Returns a call that reads the blocks in place of the rows, unless there are none, or the rows are cached."""
-        if self._blocks is None or self._node.cache:
+        if not self._blocks or self._node.cache:
             return None
         self._node.is_optional = self._node.inputs[0].is_optional = True
-        return self._job._call(self._blocks, Function(stage, _values.pack))
+        return self._job._call(self._blocks[content], Function(stage, _values.pack))
 
     def _as_batches(self, keeps_types: bool = False) -> Node | None:
         """Returns a node with the records as Arrow tables, if it can get those without a Python object for each."""
-        return self._batches or self._from_blocks(functools.partial(_blocks.tables, keeps_types))
+        return self._batches or self._from_blocks("columns", functools.partial(_blocks.tables, keeps_types))
 
     def _plain(self) -> Node:
         """Returns a node whose records have the usual form of this class."""
@@ -405,7 +418,7 @@ class _Elements:
             raise DefinitionError(
                 f"{_plan.label()} needs a name of 1 to 60 characters on one line, not {describe(name)}"
             )
-        for node in filter(None, (self._node, self._batches, self._blocks)):
+        for node in filter(None, (self._node, self._batches, *self._blocks.values())):
             source = node
             while source.op == "call" and source.method.startswith("read_"):
                 source = source.inputs[0]
@@ -413,18 +426,22 @@ class _Elements:
         return self
 
     def write_json(
-        self, output: Output = None, *, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+        self,
+        output: Output = None,
+        *,
+        partition_by: Sequence[str] = (),
+        replace_partitions: Partitions = False,
+        **options: Unpack[WriteOptions],
     ) -> Any:
         """Writes each record or pair as one line of JSON; see `DataSet.write_text`. A tuple becomes an array.
 
         Args:
             partition_by: Members of dicts whose values become directories such as ``country=BR``.
+            replace_partitions: See `DataSet.write_parquet`.
         """
-        if partition_by:
-            sink = _tables.write_lines(self, None, names_of(partition_by))
-        else:
-            sink = self._sink("json", bytes, stage=_lines.write_json)
-        return self._job._finish(sink, output, options)
+        keys = names_of(partition_by)
+        sink = _tables.write_lines(self, None, keys) if keys else self._sink("json", bytes, stage=_lines.write_json)
+        return self._job._finish(_tables.replacing(sink, keys, replace_partitions), output, options)
 
     def discard(self, **options: Unpack[WriteOptions]) -> Any:
         """Computes the data set and writes nothing. Use it for a job that is run for its counters or side effects."""
@@ -467,6 +484,10 @@ class _Elements:
 
 def _same(result: Any) -> Any:
     return result
+
+
+def _decoded_lines(lines: Iterator[bytes]) -> Iterator[str]:
+    return (line.decode() for line in lines)
 
 
 def _no_key(record: Any) -> Any:
@@ -653,7 +674,7 @@ class DataSet(_Elements, Generic[T]):
 
         The result has one record, even if there are none. In a session, ``count().first()`` gives it.
         """
-        sizes = self._from_blocks(_blocks.counts)
+        sizes = self._from_blocks("counts", _blocks.counts)
         measure: Callable[[Any], int] = int if sizes else len if self._batches else lambda record: 1
         counts = self._call(
             lambda records: [((), sum(map(measure, records)))],
@@ -669,6 +690,42 @@ class DataSet(_Elements, Generic[T]):
         The result is one tuple with an element for each aggregate, even if there are no records.
         """
         return self.key_by(lambda record: ())._aggregate(aggregates, True)
+
+    def require(self, name: str, condition: Callable[[T, Unpack[Sides]], object], *broadcasts: Unpack[Sides]) -> None:
+        """Makes the job fail, and publish nothing, unless each record satisfies a condition.
+
+        The job is not retried, shows the name and the record, and has the exit code 9. To check a total, call it on the
+        result of `count` or `aggregate`, which has a record even for an empty input.
+
+        In a session, the check is part of the next job that writes, and of each later one that writes from the same
+        source. A further check of the same name takes its place.
+        """
+        if type(name) is not str or not name.strip():
+            raise DefinitionError(f'require needs a name such as "at least 1,000 rows" first, not {describe(name)}')
+        check_condition(condition)
+
+        def stage(records: Iterator[Any], *sides: Any) -> Iterator[bytes]:
+            for record in records:
+                if not finished(condition(record, *sides)):
+                    yield repr(record)[:_MAX_SHOWN].encode("utf-8", "backslashreplace")
+
+        self._job._require(self._job._add("require", self._call(stage, bytes, "bytes", broadcasts), name=name))
+
+    def zip_with_index(self) -> KeyedDataSet[T, int]:
+        """Pairs each record with its position, from 0. One task numbers all records, which must be valid keys."""
+        numbered = self._job._add("index", self._plain(), form="bytes")
+
+        def stage(pairs: Iterator[bytes]) -> Iterator[tuple]:
+            return ((_values.unpack(record), int(index)) for record, index in map(_values.split, pairs))
+
+        return KeyedDataSet(self._job, self._job._call(numbered, Function(stage, _values.pack_pair), "pairs"))
+
+    def pipe(self, *words: str) -> DataSet[str]:
+        """Passes the records of each task to a command as the lines of `write_text`, and returns its output lines."""
+        if not words or not all(isinstance(word, str) for word in words):
+            raise DefinitionError(f'pipe needs the words of a command, as in pipe("tr", "a-z", "A-Z"), not {words!r}')
+        lines = self._job._add("pipe", self._call(iter, _text.line, "bytes"), form="bytes", words=list(words))
+        return DataSet(self._job, self._job._call(lines, Function(_decoded_lines, _values.pack)))
 
     def sample(self, fraction: float, seed: int) -> DataSet[T]:
         """Keeps a random sample that is the same in every run.
@@ -789,6 +846,11 @@ class DataSet(_Elements, Generic[T]):
         """Makes all records available to later functions as a list."""
         return Broadcast(self._job._add("collect", self._node), _functions.DECODERS[self._node.form])
 
+    def broadcast_reduce(self, if_empty: T, merge: Callable[[T, T], T]) -> Broadcast[T]:
+        """Merges all records into one value for later functions. `merge` must be associative and commutative."""
+        merged = self.key_by(lambda record: 0).reduce(merge).values()
+        return merged.broadcast_list().then(lambda values: values[0] if values else if_empty)
+
     def collect(self) -> list[T]:
         """Runs a job in a session, and returns all records. On a cluster, their pickles may have 48 MiB.
 
@@ -838,6 +900,8 @@ class DataSet(_Elements, Generic[T]):
             return _arrow.concatenate(self._job._collect(batches))
         if self._origin.is_unchanged:
             return _arrow.concatenate(self._job._collect(self._job._call(*_tables.conformed(self, None))))
+        if self._origin.keeps_columns:
+            return _arrow.assembled(self._job._collect(self._call(_arrow.tabulated, _values.pack, "records")))
         return _arrow.table_of(self.collect())
 
     def to_pandas(self, columns: Sequence[str] | None = None) -> Any:
@@ -882,6 +946,7 @@ class DataSet(_Elements, Generic[T]):
         separator: str = ",",
         partition_by: Sequence[str] = (),
         spreadsheet: bool = False,
+        replace_partitions: Partitions = False,
         **options: Unpack[WriteOptions],
     ) -> Any:
         """Writes CSV files with a header; see `write_parquet`. Without a schema, another pass finds the columns.
@@ -892,15 +957,24 @@ class DataSet(_Elements, Generic[T]):
         """
         keys = names_of(partition_by)
         if schema is None:
-            return self._job._finish(_tables.write_lines(self, separator, keys, spreadsheet), output, options)
-        sink = _tables.write_rows(self, "csv", schema, keys, separator=separator, spreadsheet=spreadsheet)
-        return self._job._finish(sink, output, options)
+            sink = _tables.write_lines(self, separator, keys, spreadsheet)
+        else:
+            sink = _tables.write_rows(self, "csv", schema, keys, separator=separator, spreadsheet=spreadsheet)
+        return self._job._finish(_tables.replacing(sink, keys, replace_partitions), output, options)
 
     def write_avro(
-        self, output: Output = None, *, schema: Any, partition_by: Sequence[str] = (), **options: Unpack[WriteOptions]
+        self,
+        output: Output = None,
+        *,
+        schema: Any,
+        partition_by: Sequence[str] = (),
+        replace_partitions: Partitions = False,
+        **options: Unpack[WriteOptions],
     ) -> Any:
         """Writes Avro files; see `write_parquet`."""
-        return self._job._finish(_tables.write_rows(self, "avro", schema, names_of(partition_by)), output, options)
+        keys = names_of(partition_by)
+        sink = _tables.write_rows(self, "avro", schema, keys)
+        return self._job._finish(_tables.replacing(sink, keys, replace_partitions), output, options)
 
     def write_parquet(
         self,
@@ -910,9 +984,10 @@ class DataSet(_Elements, Generic[T]):
         partition_by: Sequence[str] = (),
         compression: str = "zstd",
         use_pyarrow: bool | None = None,
+        replace_partitions: Partitions = False,
         **options: Unpack[JobOptions],
     ) -> Any:
-        """Writes Parquet files; see `write_text`.
+        """Writes Parquet files, or a table of Iceberg or PostgreSQL; see `write_text`.
 
         A record is a dict, a dataclass or a named tuple, or with a schema a tuple.
 
@@ -923,19 +998,23 @@ class DataSet(_Elements, Generic[T]):
                 another pass.
             partition_by: Columns whose values become directories such as ``country=BR``.
             use_pyarrow: Whether pyarrow encodes the files in the tasks. The default is True if it is installed.
+            replace_partitions: With True, the job adds or replaces only the partitions that get rows, and keeps the
+                rest of the table. With directories such as ``["day=2026-03-03"]``, it replaces exactly those: a row of
+                another partition fails it, and one without rows is removed.
         """
-        converted = None
+        keys = names_of(partition_by)
+        is_table = _tables.is_external(self._job._output or output)
+        sink = None
         if _tables.uses_pyarrow(use_pyarrow):
             from .._operators import _arrow
 
             converted = schema if schema is None else _arrow.schema_of(schema)
             if schema is None or converted is not None:
-                return self._job._finish(
-                    _tables.write_with_pyarrow(self, converted, names_of(partition_by), compression), output, options
-                )
-        if compression != "zstd":
+                sink = _tables.write_with_pyarrow(self, converted, keys, compression, is_table)
+        if sink is None and compression != "zstd":
             raise DefinitionError("without pyarrow, Parquet is compressed with zstd: remove compression")
-        return self._job._finish(_tables.write_rows(self, "parquet", schema, names_of(partition_by)), output, options)
+        sink = sink or _tables.write_rows(self, "parquet", schema, keys)
+        return self._job._finish(_tables.replacing(sink, keys, replace_partitions, is_table), output, options)
 
 
 class KeyedDataSet(_Elements, Generic[K, V]):

@@ -139,14 +139,14 @@ class Plan:
         nodes: The JSON of each node. The member ``functions`` of a call is an index into `chains`.
     """
 
-    def __init__(self, sinks: Sequence[Node], suppressed: Collection[str]) -> None:
+    def __init__(self, sinks: Sequence[Node], suppressed: Collection[str], requirements: Sequence[Node] = ()) -> None:
         self.nodes: list[dict[str, Any]] = []
         self.chains: list[Chain] = []
         self._ids: dict[Node, int] = {}
         self._rejects: list[int] = []
         #: By node, the function that checks the keys after its cache. The node's own function may not run at all.
         self._after_cache: dict[Node, Function] = {}
-        order = ancestors(sinks)
+        order = ancestors([*sinks, *requirements])
         readers: dict[Node, list[Node]] = {node: [] for node in order}
         for node in order:
             if "CAPTURE" not in suppressed:

@@ -199,6 +199,38 @@ def saver(key: Any, value: Any) -> Callable[[tuple], bytes]:
     return pack
 
 
+def is_external(output: object) -> bool:
+    """Returns whether an output is a table of Iceberg or PostgreSQL, which knows its partitions itself."""
+    return isinstance(output, str) and output.startswith(("iceberg://", "postgresql://", "postgres://"))
+
+
+def replacing(
+    sink: Callable[[str | None], Node],
+    partition_by: list[str],
+    partitions: bool | str | Sequence[str],
+    is_table: bool = False,
+) -> Callable[[str | None], Node]:
+    """Returns a sink that replaces only some partitions, as the option ``replace_partitions`` says."""
+    if partitions is False:
+        return sink
+    named = [] if partitions is True else [partitions] if isinstance(partitions, str) else partitions
+    if not isinstance(named, (list, tuple)) or not all(isinstance(each, str) for each in named):
+        raise DefinitionError(
+            f'replace_partitions takes True, or directories such as ["day=2026-03-03"], not {describe(partitions)}'
+        )
+    if not named and partitions is not True:
+        raise DefinitionError("replace_partitions names no partition: pass True to replace those that get rows")
+    if not partition_by and not is_table:
+        raise DefinitionError("only a partitioned table has partitions to replace: add partition_by")
+
+    def add(output: str | None) -> Node:
+        node = sink(output)
+        node.members.update(replaced=list(named), partition_by=partition_by)
+        return node
+
+    return add
+
+
 def write_rows(
     rows: Any, kind: str, schema: Any, partition_by: list[str], **options: Any
 ) -> Callable[[str | None], Node]:
@@ -230,12 +262,18 @@ def write_rows(
 
 
 def write_with_pyarrow(
-    rows: Any, schema: Any, partition_by: list[str], compression: str
+    rows: Any, schema: Any, partition_by: list[str], compression: str, is_table: bool = False
 ) -> Callable[[str | None], Node]:
     """Prepares Parquet files that pyarrow encodes in the tasks, and returns the function that adds their sink."""
     from .._operators import _arrow
 
     job = rows._job
+    if is_table:  # The engine decodes the rows again, and encodes them as the table wants.
+        encode = Function(functools.partial(_arrow.write, "none"), bytes)
+        encoded = job._call(job._call(*conformed(rows, schema)), encode)
+        return lambda output: job._add(
+            "write", encoded, format="pieces", table=True, output=output, partition_by=partition_by
+        )
     write = functools.partial(_arrow.write_groups if partition_by else _arrow.write, _arrow.codec(compression))
     tables = job._call(*conformed(rows, schema))
     if partition_by:
@@ -266,9 +304,10 @@ def write_lines(
             f"{describe(separator)} cannot separate fields: use one ASCII character other than a quote"
         )
     style = _lines.Style(separator or "", spreadsheet)
-    sides = (
-        [] if separator is None else [job._add("collect", job._call(source, Function(_lines.positions, _values.pack)))]
-    )
+    if not partition_by:
+        source = job._call(source, Function(_lines.packed_batches, bytes))
+    positions = Function(_lines.positions_in_rows if partition_by else _lines.positions, _values.pack)
+    sides = [] if separator is None else [job._add("collect", job._call(source, positions))]
     write: Any = functools.partial(_lines.write_csv, style)
     if partition_by:
         keyed = Function(functools.partial(_lines.partition, partition_by), _values.pack_pair)
@@ -288,6 +327,8 @@ def copy(rows: Any, output: dict) -> None:
     """Writes the output that the COPY of a query describes."""
     codec = {"uncompressed": "none"}.get(output["compression"], output["compression"])
     options = {"partition_by": output["partitions"], "overwrite": output["overwrites"]}
+    if output["replaces"]:
+        options["replace_partitions"] = output["replaced"] or True
     if codec and (codec != "none" or output["format"] == "parquet"):
         options["compression"] = codec
     if output["format"] == "csv":
@@ -331,15 +372,15 @@ def conformed(rows: Any, schema: Any) -> tuple[Node, Function, str, Sequence[Nod
     batches = None if origin.is_unchanged else rows._as_batches(True)
     if batches:
         seen = job._add("collect", job._call(batches, Function(_arrow.column_types, _values.pack)))
-        stage = functools.partial(_arrow.conform_to_side, False)
-        return batches, Function(stage, _values.pack, (_arrow.unified_columns,)), "records", [seen]
+        cast = functools.partial(_arrow.conform_to_side, False)
+        return batches, Function(cast, _values.pack, (_arrow.unified_columns,)), "records", [seen]
     stored = origin.collected(job)
+    stage: Any = functools.partial(_arrow.conform_to_side, rows._batches is None)
     found = stored
     if not origin.is_unchanged:
-        inferred = job._call(
-            source, Function(_arrow.infer, _values.pack, (_arrow.stored_schemas,) * len(stored)), sides=stored
-        )
+        tabulate = Function(_arrow.tabulated, _values.pack, (_arrow.stored_schemas,) * len(stored))
+        source, stage = job._call(source, tabulate, sides=stored), _arrow.retyped
+        inferred = job._call(source, Function(_arrow.common_types, _values.pack))
         found = [job._add("collect", inferred), *(stored if origin.keeps_columns else ())]
-    stage = functools.partial(_arrow.conform_to_side, rows._batches is None)
     converters = (_arrow.unified, _arrow.stored_schemas)[: len(found)]
     return source, Function(stage, _values.pack, converters, runs_empty=len(found) > 1), "records", found

@@ -96,9 +96,10 @@ def _content(node: dict, source: Any) -> bytes:
     if kind == "json":
         return b"".join(_text.dumps(row) + b"\n" for row in source)
     if kind == "csv":
-        (found,) = _rows.positions(iter(source))
+        (found,) = _rows.positions_in_rows(iter(source))
         columns = {name: content for name, (_, content) in found.items()}
-        pieces = _rows.write_csv(_rows.Style(node["options"].get("separator", ","), False), iter(source), columns)
+        style = _rows.Style(node["options"].get("separator", ","), False)
+        pieces = _rows.write_csv(style, _rows.batches(iter(source)), columns)
         return b"".join([_values.split(piece)[1] for piece in pieces][1 if "columns" in node["options"] else 0 :])
     import pyarrow.parquet as pq  # type: ignore
 

@@ -13,7 +13,7 @@ from typing import Any, Callable, Iterable, Mapping, NamedTuple
 
 from .._code import _modules
 from .._definition import _builder, _plan, _tables
-from .._errors import DefinitionError, describe
+from .._errors import CHECK_FAILED, DefinitionError, JobFailed, describe
 from .._operators import _task
 from .._records import _text, _values
 from . import _files, _shipping
@@ -59,6 +59,7 @@ def run_local(
 
     Raises:
         DefinitionError: If the definition is invalid, or an input or a secret is missing.
+        JobFailed: If a record fails a check of ``require``.
     """
     sources = {**(inputs or {}), **({} if input is None else {"": input})}
     arguments = {name: str(value) for name, value in (args or {}).items()}
@@ -226,7 +227,7 @@ class _Interpreter:
         records = [record for part in first for record in part]
         if op == "read":
             return [part for name in node["names"] or [""] for part in self._read(name, node)]
-        if op == "query":
+        if op in ("query", "pipe"):
             raise DefinitionError(
                 f"{node['method']} ({node['line']}) needs the engine: test this job with jangada.connect()"
             )
@@ -260,6 +261,10 @@ class _Interpreter:
             return _divide([record for record in records if draws.random() < node["fraction"]])
         if op == "limit":
             return _divide(records[: node["count"]])
+        if op == "index":
+            return [[_values.joined(record, b"%d" % index) for index, record in enumerate(records)]]
+        if op == "require" and records:
+            raise JobFailed(f"the check '{node['name']}' has failed for the value {records[0].decode()}", CHECK_FAILED)
         if op == "iteration":
             return [[b"%d" % self._iteration]]
         if op == "write":

@@ -13,7 +13,7 @@ import sys
 import threading
 import time
 import warnings
-from typing import Any, Callable, Iterable, Mapping, Sequence
+from typing import Any, Callable, Iterable, Iterator, Mapping, Sequence
 
 from .._definition import _plan
 from .._definition._builder import Input, Sources, T, check_write_options
@@ -31,6 +31,11 @@ _CLOSE_SECONDS = 60
 _BAR_WIDTH = 24
 _MAX_MESSAGES = 1000
 _CHECKED_PATHS = 20
+#: The lines of a job's summary that a session shows.
+_NOTES = ("  input ", "  table ")
+#: A line of collected records ends after so many of them, or after so many bytes of those that are packed singly.
+_LINE_RECORDS = 1000
+_LINE_BYTES = 64 << 10
 
 
 def connect(
@@ -154,7 +159,7 @@ class JobHandle:
         counters = {name: int(count) for name, count in json.loads(self._request.check()).get("counters", {}).items()}
         if not self._is_reported:
             self._is_reported = True
-            shown = [line for line in self._request.messages if "warning" in line or line.startswith("  input ")]
+            shown = [line for line in self._request.messages if "warning" in line or line.startswith(_NOTES)]
             sys.stderr.writelines(f"{line}\n" for line in shown)
             if counters.get("rejected"):
                 print(
@@ -219,8 +224,28 @@ class _Bar:
             print("\r\033[K", end="", file=sys.stderr, flush=True)
 
 
-def _line(record: Any) -> bytes:
-    return base64.b64encode(_values.pack(record))
+def _lines(records: Iterator[Any]) -> Iterator[bytes]:
+    """Yields the lines for `_records`. Each record is copied or packed at once, because its function may change it."""
+    items: list = []
+    size = 0
+    for record in records:
+        kind = type(record)
+        if kind is dict and _values.IMMUTABLE.issuperset(map(type, record.values())):
+            items.append(record.copy())
+        elif kind in _values.SCALARS:
+            items.append(record)
+        else:
+            items.append(_values.pack(record))
+            size += len(items[-1])
+        if size >= _LINE_BYTES or len(items) == _LINE_RECORDS:
+            yield from _values.pack_together(items)
+            items, size = [], 0
+    if items:
+        yield from _values.pack_together(items)
+
+
+def _records(line: bytes) -> list:
+    return [_values.unpack(each) if type(each) is bytes else each for each in _values.unpack(base64.b64decode(line))]
 
 
 class Session(Sources):
@@ -241,6 +266,7 @@ class Session(Sources):
         self._numbers = itertools.count()
         self._lock = threading.Lock()
         self._is_open = True
+        self._unused_requirements: dict[str, Node] = {}
         self._console: str | None = None
         self._directory = tempfile.TemporaryDirectory(prefix="jangada-python-")
         pipe = subprocess.PIPE
@@ -322,6 +348,8 @@ class Session(Sources):
 
     def __exit__(self, *error: Any) -> None:
         self.close()
+        for name in self._unused_requirements if error[0] is None else ():
+            warnings.warn(f"the check {name!r} has not run: call require before the write method", stacklevel=2)
 
     def _inputs(self, inputs: Sequence[Any]) -> dict[str, Any]:
         paths = [absolute(path) for each in inputs for path in (each if isinstance(each, (list, tuple)) else [each])]
@@ -360,7 +388,22 @@ class Session(Sources):
 
     of.__doc__ = Sources.of.__doc__
 
-    def _start(self, sink: Node, words: list[str]) -> tuple[JobHandle, dict]:
+    def _require(self, check: Node) -> None:
+        name = check.members["name"]
+        self._requirements = [each for each in self._requirements if each.members["name"] != name] + [check]
+        self._unused_requirements[name] = check
+
+    def _requirements_of(self, sink: Node) -> list[Node]:
+        """Returns the checks that no job has had yet, and those of the sources of an output."""
+        nodes = set(_plan.ancestors([sink]))
+        unused = self._unused_requirements
+        return [
+            check
+            for check in self._requirements
+            if check.members["name"] in unused or not nodes.isdisjoint(_plan.ancestors([check]))
+        ]
+
+    def _start(self, sink: Node, words: list[str], requirements: Sequence[Node] = ()) -> tuple[JobHandle, dict]:
         import shutil
         import tempfile
 
@@ -370,7 +413,7 @@ class Session(Sources):
             raise DefinitionError(
                 f"{sink.label} runs a job, so it cannot be in the body of iterate: call it on the result of the loop"
             )
-        plan = _plan.Plan([sink], self._suppressed)
+        plan = _plan.Plan([sink], self._suppressed, requirements)
         inputs = dict.fromkeys(path for node in plan.nodes for path in node.pop("paths", ()))
         words = [*self._job_options, *words]
         shipment = Shipment(plan, take(words, "--file", removes=False))
@@ -416,7 +459,9 @@ class Session(Sources):
         words += ["--overwrite"] if options.get("overwrite") else []
         words += [f"--compress={options['compression']}"] if options.get("compression") else []
         words += [f"--resume={options['resume']}"] if options.get("resume") else []
-        handle, _ = self._start(sink(None), [*words, *options.get("options", ())])
+        node = sink(None)
+        handle, _ = self._start(node, [*words, *options.get("options", ())], self._requirements_of(node))
+        self._unused_requirements = {}
         if options.get("wait", True):
             self._await(handle)
         return handle
@@ -425,7 +470,7 @@ class Session(Sources):
         import glob
         import tempfile
 
-        sink = self._add("write", self._call(records, Function(iter, _line), "bytes"), format="text")
+        sink = self._add("write", self._call(records, Function(_lines, base64.b64encode), "bytes"), format="text")
         with tempfile.TemporaryDirectory(dir=self._directory.name) as directory:
             result = os.path.join(directory, "result")
             handle, definitions = self._start(
@@ -443,5 +488,6 @@ class Session(Sources):
                     [result] if self._is_remote else sorted(glob.glob(os.path.join(glob.escape(result), "part-*")))
                 ):
                     with open(part, "rb") as lines:
-                        collected += (_values.unpack(base64.b64decode(line)) for line in lines)
+                        for line in lines:
+                            collected += _records(line)
             return collected

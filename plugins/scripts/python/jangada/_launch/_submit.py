@@ -174,7 +174,8 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
 
     from ._shipping import Shipment, take
 
-    plan, options = _builder.build(define, _arguments(words))
+    output = "".join(take(words, "--output", removes=False)[-1:])
+    plan, options = _builder.build(define, _arguments(words), output=output)
     if take(words, "--skip-records"):
         raise DefinitionError(
             '--skip-records cannot skip records of Python functions: pass on_error="skip" to the operator or the reader'

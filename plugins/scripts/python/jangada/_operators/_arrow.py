@@ -6,6 +6,7 @@ first.
 
 from __future__ import annotations
 
+import base64
 import bisect
 import collections
 import contextlib
@@ -21,8 +22,8 @@ import pyarrow as pa  # type: ignore
 import pyarrow.parquet as pq  # type: ignore
 
 from .. import _versions
-from .._errors import DefinitionError, advise, describe
-from .._records import _columns, _paths, _table_values, _values
+from .._errors import DefinitionError, advise, blame, describe
+from .._records import _columns, _paths, _table_values, _values, _vectors
 from . import _calls, _doubts, _functions, _task
 
 _versions.check(pa, DefinitionError)
@@ -40,6 +41,7 @@ _MAX_SCHEMAS = 1000
 _MAX_DIGITS = 38
 #: NumPy has no missing float. As in R, one of the many NaNs stands for it, and arithmetic passes that NaN on.
 _MISSING_BITS = {4: 0x7FC5_5000, 8: 0x7FF8_AA00_0000_0000}
+_NO_COLUMNS = "the records have no columns, so they cannot be written as a table"
 _ERRORS = (pa.ArrowException, TypeError, ValueError, OverflowError)
 _PLAIN_TYPES = {
     "string": pa.string(),
@@ -56,6 +58,8 @@ _PLAIN_TYPES = {
     "date_time": pa.timestamp("us"),
     "instant": pa.timestamp("us", "UTC"),
 }
+_TYPES_OF_CLASSES = {kind: _PLAIN_TYPES[_columns.schema_of(kind)] for kind in (str, int, float, bool, datetime.date)}
+_LAYOUTS = {_PLAIN_TYPES[name]: name for name in ("string", "long", "double", "date", "date_time")}
 
 
 class _SentBytes:
@@ -307,6 +311,22 @@ def schemas(tables: Iterator[Any]) -> Iterable[Any]:
     return {table.schema.serialize().to_pybytes(): table.schema for table in tables}.values()
 
 
+def _values_of(column: Any) -> Iterable[Any]:
+    """Returns what ``to_pylist`` does. That makes a scalar of each value first, which takes several times as long."""
+    layout = None if column.null_count or isinstance(column.type, pa.BaseExtensionType) else _LAYOUTS.get(column.type)
+    if layout is None:
+        return column.to_pylist()
+    return itertools.chain.from_iterable(
+        _vectors.decoded(layout, chunk.buffers()[1], chunk.buffers()[-1] or b"", chunk.offset, len(chunk))
+        for chunk in column.chunks
+        if len(chunk)
+    )
+
+
+def _dicts_of(table: Any) -> list[dict]:
+    return _vectors.as_rows(len(table), dict(zip(table.schema.names, map(_values_of, table.columns))))
+
+
 def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
     task = _task.current()
     for table in tables:
@@ -317,7 +337,7 @@ def rows(is_located: bool, tables: Iterator[Any]) -> Iterator[dict]:
         guards = {name: _table_values.guard(doubt) for name, doubt in _doubts.of_tables(table).items()}
         for start in range(0, len(table), _ROWS_AT_ONCE):
             offsets = range(task.first_row + start, task.first_row + len(table)) if is_located else ()
-            records = table.slice(start, _ROWS_AT_ONCE).to_pylist()
+            records = _dicts_of(table.slice(start, _ROWS_AT_ONCE))
             for record in records if task.wrappers and is_located else ():
                 _table_values.wrapped(record, task.wrappers)
             for record in records if guards else ():
@@ -418,7 +438,12 @@ def _has_fraction(value: Any) -> bool:
 
 def _column(name: str, values: list, wanted: Any, is_declared: bool) -> Any:
     """Converts values to a type, or to the type that they have if that is None."""
-    if any(kind.__name__ in ("NaTType", "NAType") for kind in set(map(type, values))):
+    classes = set(map(type, values)) - {type(None)}
+    plain = _TYPES_OF_CLASSES.get(next(iter(classes))) if len(classes) == 1 else None
+    if plain is not None and (wanted is None or wanted == plain):
+        with contextlib.suppress(*_ERRORS):  # Inferring the type takes longer than converting the values.
+            return pa.array(values, plain)
+    if any(kind.__name__ in ("NaTType", "NAType") for kind in classes):
         values = [None if type(each).__name__ in ("NaTType", "NAType") else each for each in values]
     try:
         if wanted is None:
@@ -502,8 +527,9 @@ def table_of_columns(lists: Mapping[str, Any], keeps_types: bool) -> Any:
     columns = dict(lists)
     for name, values in lists.items():
         if isinstance(values, list):
-            kept = described_type(hints.get(name, "")) if keeps_types else None
-            column = _column(name, values, kept if kept is not None and _keeps(name, values, kept) else None, False)
+            wanted = described_type(hints.get(name, "")) if keeps_types else None
+            column = None if wanted is None else _kept(name, values, wanted)
+            column = _column(name, values, None, False) if column is None else column
             is_untyped = pa.types.is_null(column.type) and name in hints
             columns[name] = pa.nulls(len(column), named_type(hints[name]) or pa.null()) if is_untyped else column
     sizes = {name: named_type(kind) for name, kind in hints.items() if kind.startswith("decimal(")}
@@ -511,32 +537,69 @@ def table_of_columns(lists: Mapping[str, Any], keeps_types: bool) -> Any:
     return _with_decimals_of(sizes, table) if sizes else table
 
 
-def _keeps(name: str, values: list, wanted: Any) -> bool:
+def _kept(name: str, values: list, wanted: Any) -> Any:
+    """Returns values as a column of a type, or None unless they have that type."""
     try:
         converted = _column(name, values, wanted, False)
     except ValueError:
-        return False
+        return None
     if getattr(wanted, "tz", None) == "UTC":  # The engine has one name for the instants of all time zones.
-        return str(getattr(next(filter(None, values), None), "tzinfo", "UTC")) in ("UTC", "None")
-    return "float" not in str(wanted) or repr(converted.to_pylist()) == repr(values)  # Only narrow floats round.
+        is_same = str(getattr(next(filter(None, values), None), "tzinfo", "UTC")) in ("UTC", "None")
+    else:
+        is_same = "float" not in str(wanted) or repr(converted.to_pylist()) == repr(values)  # Only narrow floats round.
+    return converted if is_same else None
 
 
-def infer(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[Any]:
-    """Yields the schema of a task's records.
+def tabulated(records: Iterator[Any], stored: Iterable[Any] = ()) -> Iterator[tuple[int, Any]]:
+    """Yields tables with the types that their own values have, each after the number of its rows.
 
-    A column keeps its type from the job's input if its values still have that type.
+    A table without columns loses that number. A column keeps its type from the job's input if its values still have
+    that type.
     """
     hints: dict[str, dict] = {}
     for field in (field for schema in stored for field in schema if not pa.types.is_null(field.type)):
         hints.setdefault(field.name, {})[field.type] = None
-    schema = pa.schema([])
     for chunk in _functions.lists(records, _ROWS_AT_ONCE):
-        fields = []
-        for name, values in by_column(chunk).items():
-            kept = next((kind for kind in hints.get(name, ()) if _keeps(name, values, kind)), None)
-            fields.append((name, _column(name, values, None, False).type if kept is None else kept))
-        schema = _unify([schema, pa.schema(fields)])
+        lists, columns = by_column(chunk), {}
+        for name, values in lists.items():
+            kept = (_kept(name, values, kind) for kind in hints.get(name, ()))
+            column = next((each for each in kept if each is not None), None)
+            columns[name] = _column(name, values, None, False) if column is None else column
+        table = _doubts.marked(pa.table(columns), _doubts.of_values(lists.items()))
+        yield from ((len(piece), piece) for piece in _pieces(table)) if columns else [(len(chunk), table)]
+
+
+def _pieces(table: Any) -> Iterator[Any]:
+    """Divides a table, because a record has a limited size."""
+    size = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))
+    return (table.slice(start, size) for start in range(0, len(table), size))
+
+
+def common_types(tables: Iterable[tuple[int, Any]]) -> Iterator[Any]:
+    """Yields the schema that fits some results of `tabulated`."""
+    schema = pa.schema([])
+    for _, table in tables:
+        own = pa.schema(field.remove_metadata() for field in table.schema)
+        schema = schema if own.equals(schema) else _unify([schema, own])
     yield schema
+
+
+def retyped(tables: Iterable[tuple[int, Any]], schema: Any, stored: Sequence[Any] = ()) -> Iterator[Any]:
+    """Like `conform_to_side`, for the results of `tabulated`. It converts other types as `conform` does rows."""
+    yield from conform_to_side(False, iter(()), schema, stored)
+    for count, table in tables:
+        if not schema.names:
+            raise DefinitionError(_NO_COLUMNS)
+        own = dict(zip(table.schema.names, table.columns))
+        columns = [own.get(name, pa.nulls(count)) for name in schema.names]
+        for index, field in enumerate(schema):
+            if columns[index].type != field.type:
+                try:
+                    columns[index] = _column(field.name, columns[index].to_pylist(), field.type, True)
+                except ValueError as error:
+                    blame(error, Tables.describe(table))
+                    raise
+        yield _doubts.marked(pa.Table.from_arrays(columns, schema=schema), _doubts.of_tables(table))
 
 
 def _in_utc(kind: Any) -> Any:
@@ -633,7 +696,7 @@ def conform(are_records: bool, is_declared: bool, schema: Any, items: Iterator[A
         lists = {name: [row.get(name) for row in all_rows] for name in schema.names}
         columns = [_column(field.name, lists[field.name], field.type, True) for field in schema]
         if not columns:
-            raise DefinitionError("the records have no columns, so they cannot be written as a table")
+            raise DefinitionError(_NO_COLUMNS)
         yield _doubts.marked(pa.Table.from_arrays(columns, schema=schema), _doubts.of_values(lists.items()))
 
 
@@ -702,6 +765,7 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
     written: list[bytes] = []
     position = count = 0
     writer = None
+    sample = b""
 
     def pieces(last_rows: int = 0) -> Iterator[bytes]:
         nonlocal position
@@ -712,9 +776,8 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
                 size += len(parts[-1])
                 is_last = index == len(written) - 1 and start + _PIECE_BYTES >= len(content)
                 if size >= _PIECE_BYTES // 2 or is_last:
-                    yield b"".join(
-                        [_values.joined(f"{position} {last_rows if is_last else 0} {directory}".encode(), b""), *parts]
-                    )
+                    heading = f"{position} {last_rows if is_last else 0} {directory}".encode()
+                    yield b"".join([_values.joined(heading if position else heading + sample, b""), *parts])
                     position, parts, size = position + size, [], 0
         written.clear()
 
@@ -734,6 +797,7 @@ def write(compression: str, tables: Iterator[Any], directory: str = "") -> Itera
                 "w",
             )
             writer = pq.ParquetWriter(sink, table.schema, compression=compression, write_page_checksum=True)
+            sample = b"\nempty " + base64.b64encode(empty_file(table.schema)) if directory else b""
         if len(table):
             writer.write_table(table, len(table))
         count += len(table)
@@ -1037,11 +1101,16 @@ def map_batches(
             {} if form == "arrow" else {each.name: each.type for each in batch.schema if pa.types.is_decimal(each.type)}
         )
         for table in (_with_decimals_of(sizes, table) if sizes else table for table in tables):
-            rows_of_piece = max(1, _BATCH_BYTES * len(table) // max(1, table.nbytes))  # A record has a limited size.
-            yield from (table.slice(start, rows_of_piece) for start in range(0, len(table), rows_of_piece))
+            yield from _pieces(table)
             if not len(table) and table.num_columns and not has_sent_columns:  # An empty result has its columns.
                 has_sent_columns = True
                 yield table
+
+
+def assembled(tables: list[tuple[int, Any]]) -> Any:
+    """Returns one table for all results of `tabulated`."""
+    (schema,) = common_types(tables)
+    return concatenate(list(retyped(tables, schema))) if schema.names else pa.table({})
 
 
 def concatenate(tables: list) -> Any:

@@ -11,7 +11,7 @@ import time
 import types
 from typing import Any, Callable, Iterable, Iterator, Literal, Mapping, NamedTuple, TypedDict
 
-from .._errors import DefinitionError, blame, describe
+from .._errors import DefinitionError, TooManyErrors, blame, describe
 from .._records import _text, _values
 from . import _task
 from ._task import Label, Place
@@ -171,7 +171,7 @@ def _shown(item: Any) -> Any:
 
 def check_limit(label: str, count: int, limit: int, reason: str) -> None:
     if count > limit:
-        raise DefinitionError(
+        raise TooManyErrors(
             f"{label} has skipped more than {limit:,} records, the last because of {reason}: fix the cause, or raise"
             " max_errors"
         )

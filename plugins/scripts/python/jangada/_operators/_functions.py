@@ -9,8 +9,8 @@ from __future__ import annotations
 import itertools
 from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
-from .._errors import DefinitionError, advise, describe
-from .._records import _keys, _table_values, _text, _values
+from .._errors import DefinitionError, advise, blame, describe
+from .._records import _keys, _table_values, _text, _values, _vectors
 from . import _calls, _checks, _task
 
 Stage = Callable[..., Iterable[Any]]
@@ -151,32 +151,59 @@ def _groups(pieces: Iterator[Any]) -> Iterator[tuple]:
     task.follow([])
 
 
-def rows(parse: Callable[[bytes], Any], rejects: _calls.Rejects | None) -> Stage:
+def rows(
+    parse: Callable[[bytes], Any], rejects: _calls.Rejects | None, converters: Mapping[str, Callable[[str], Any]]
+) -> Stage:
     """Returns the first function after a reader. It acts on the reader's notices, and parses the other records.
 
     Args:
         parse: Returns a record, or None for a blank line.
+        converters: The functions that convert the text of some columns.
     """
 
     def stage(records: Iterator[bytes]) -> Iterator[Any]:
         notices = Notices(rejects)
         task = notices.task
         for record in records:
-            if record[:1] == b"\n":
+            task.parsed = ()
+            if record[:1] == b"\n" and not _vectors.is_block(record):
                 notices.take(record)
                 continue
             try:
-                row = parse(record)
+                if record[:1] == b"\n":
+                    yield from _rows_of_block(record, converters, notices)
+                elif (row := parse(record)) is not None:
+                    task.parsed = (row,)
+                    yield _completed(row, converters, notices) if converters or task.wrappers else row
             except ValueError as error:
                 if notices.reject is None:
                     advise(error, 'to leave out bad rows, read with on_error="skip"')
                     raise
-                notices.reject(error, record.decode("utf-8", "surrogateescape"), notices.task.place())
-                continue
-            if row is not None:
-                yield _table_values.wrapped(row, task.wrappers) if task.wrappers and notices.columns else row
+                notices.reject(error, record.decode("utf-8", "surrogateescape"), task.place())
 
     return stage
+
+
+def _rows_of_block(block: bytes, converters: Mapping[str, Callable[[str], Any]], notices: Notices) -> Iterator[dict]:
+    task = notices.task
+    good, offsets, problem = _vectors.rows(block)
+    with task.inside(good, offsets) as each:
+        yield from (_completed(row, converters, notices) for row in each) if converters or task.wrappers else each
+    if problem:
+        place = task.place()
+        blame(problem, f"a row{place if place.offset is None else place._replace(offset=offsets[len(good)])}")
+        raise problem
+
+
+def _completed(row: Any, converters: Mapping[str, Callable[[str], Any]], notices: Notices) -> Any:
+    for name in converters.keys() & row.keys():
+        try:
+            row[name] = None if row[name] in ("", None) else converters[name](row[name])
+        except (ArithmeticError, KeyError, ValueError) as error:
+            raise ValueError(
+                f"the value {describe(row[name])} of the column '{name}' cannot be converted: {error}"
+            ) from None
+    return _table_values.wrapped(row, notices.task.wrappers) if notices.columns else row
 
 
 class Notices:
@@ -210,25 +237,14 @@ def described_columns(converted: Iterable[str], notices: Iterator[bytes]) -> Ite
             yield types
 
 
-def table_row(converters: Mapping[str, Callable[[str], Any]]) -> Callable[[bytes], dict | None]:
-    """Returns the parser of the rows of a table. Without detected types, the engine passes on JSON lines unchecked."""
-
-    def parse(line: bytes) -> dict | None:
-        if not line.strip():
-            return None
-        row = _text.loads(line, "strict")
-        if type(row) is not dict:
-            raise ValueError("the row is not a JSON object")
-        for name in converters.keys() & row.keys():
-            try:
-                row[name] = None if row[name] in ("", None) else converters[name](row[name])
-            except (ArithmeticError, KeyError, ValueError) as error:
-                raise ValueError(
-                    f"the value {describe(row[name])} of the column '{name}' cannot be converted: {error}"
-                ) from None
-        return row
-
-    return parse
+def table_row(line: bytes) -> dict | None:
+    """Parses a row of a table. Without detected types, the engine passes on JSON lines unchecked."""
+    if not line.strip():
+        return None
+    row = _text.loads(line, "strict")
+    if type(row) is not dict:
+        raise ValueError("the row is not a JSON object")
+    return row
 
 
 def lists(records: Iterator[Any], size: int) -> Iterator[list]:

@@ -9,11 +9,12 @@ import enum
 import itertools
 import numbers
 import re
-from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple
+from typing import Any, Iterable, Iterator, Mapping, NamedTuple
 
-from .._errors import DefinitionError, describe
-from .._records import _columns, _paths, _text, _values
+from .._errors import DefinitionError, blame, describe
+from .._records import _columns, _paths, _text, _values, _vectors
 from .._records._recorded import RecordedTypes
+from . import _functions
 
 _MAX_COLUMNS = 20_000
 _ROWS_OF_PIECE = 1000
@@ -27,6 +28,19 @@ class Style(NamedTuple):
 
     separator: str
     is_for_spreadsheet: bool
+
+
+class Batch(NamedTuple):
+    """Some rows, column by column.
+
+    Attributes:
+        columns: The values by their names, with None for a row that lacks the column.
+        places: The last position that each column has in a row.
+    """
+
+    rows: int
+    columns: dict[Any, list]
+    places: dict[Any, int]
 
 
 class _Content(enum.IntEnum):
@@ -58,21 +72,47 @@ def as_row(record: Any) -> dict:
 def _add_columns(known: dict[str, tuple], more: Iterable[tuple]) -> None:
     for name, facts in more:
         known[name] = tuple(map(max, facts, known.get(name, facts)))
-    if len(known) > _MAX_COLUMNS:
+    _check_width(len(known))
+
+
+def _check_width(columns: int) -> None:
+    if columns > _MAX_COLUMNS:
         raise DefinitionError(f"the rows have more than {_MAX_COLUMNS:,} different columns: write JSON")
 
 
-def positions(records: Iterator[Any]) -> Iterator[dict]:
-    """Yields the last position and the content that each column has in the records of a task."""
+def _batch(rows: list[dict]) -> Batch:
+    places: dict[Any, int] = {}
+    for names in dict.fromkeys(map(tuple, rows)):
+        places.update((name, max(index, places.get(name, 0))) for index, name in enumerate(names))
+    _check_width(len(places))
+    return Batch(len(rows), {name: [row.get(name) for row in rows] for name in places}, places)
+
+
+def _lists(records: Iterator[Any]) -> Iterator[list[dict]]:
+    return _functions.lists((as_row(record) for record in records), _ROWS_OF_PIECE)
+
+
+def batches(records: Iterator[Any]) -> Iterator[Batch]:
+    return (_batch(rows) for rows in _lists(records))
+
+
+def packed_batches(records: Iterator[Any]) -> Iterator[bytes]:
+    """Like `batches`, for the way to the next pass."""
+    for rows in _lists(records):
+        yield from _values.pack_together(rows, _batch)
+
+
+def positions(all_batches: Iterator[Batch]) -> Iterator[dict]:
+    """Yields the last position and the content that each column has in the rows of a task."""
     found: dict[str, tuple] = {}
-    layouts: set[tuple] = set()
-    for row in map(as_row, records):
-        layout = (*row, *map(type, row.values()))
-        if layout not in layouts:
-            if len(layouts) * len(layout) < 100 * _MAX_COLUMNS:
-                layouts.add(layout)
-            _add_columns(found, ((name, (index, int(_content(type(row[name]))))) for index, name in enumerate(row)))
+    for _, columns, places in all_batches:
+        contents = {name: int(max(map(_content, set(map(type, values))))) for name, values in columns.items()}
+        _add_columns(found, ((name, (place, contents[name])) for name, place in places.items()))
     yield found
+
+
+def positions_in_rows(records: Iterator[Any]) -> Iterator[dict]:
+    return positions(batches(records))
 
 
 def columns_of(found: list) -> dict[str, int]:
@@ -126,54 +166,85 @@ def _field(value: Any, style: Style) -> str:
     return text
 
 
-def _csv_line(values: Iterable[Any], style: Style) -> bytes:
-    return style.separator.join([_field(value, style) for value in values]).encode() + b"\n"
+def _fields(values: list, style: Style) -> list[str]:
+    """Returns the `_field` of each value. Numbers, dates and most texts need no look at each single one."""
+    classes = set(map(type, values))
+    plain = None if style.is_for_spreadsheet else _plain_fields(values, classes, style.separator)
+    if plain is not None:
+        return plain
+    if classes <= {str, type(None)}:
+        known = {value: _field(value, style) for value in dict.fromkeys(values)}
+        return [known[value] for value in values]
+    return [_field(value, style) for value in values]
+
+
+def _plain_fields(values: list, classes: set[type], separator: str) -> list[str] | None:
+    """Returns the fields of a column if all are just the texts of their values."""
+    if classes <= {int, float, datetime.date, type(None)}:
+        texts = ["" if value is None else str(value) for value in values]
+        return None if separator in "".join(texts) else texts
+    if not classes <= {str, type(None)} or "" in values:
+        return None
+    texts = [value or "" for value in values]
+    whole = "".join(texts)
+    if any(each in whole for each in ('"', "\n", "\r", "\0", "#", "\ufeff", separator)):
+        return None
+    return None if _paths.any_looks_typed(texts) else texts
 
 
 def _pieces(
-    header: bytes, rows: Iterator[dict], encode: Callable[[Any], tuple], directory: str, separator: str = ""
+    header: bytes, chunks: Iterable[tuple[int, bytes]], types: RecordedTypes, directory: str
 ) -> Iterator[bytes]:
-    """Yields the pieces of a file. ``encode`` returns a row as it is written, and its line."""
-    types = RecordedTypes()
-    if separator:
-        types.add_csv_layout(separator)
-
-    def lines() -> Iterator[bytes]:
-        for row in rows:
-            row, line = encode(row)
-            types.add(row)
-            yield line
-
-    position, remaining = 0, lines()
-    for chunk in itertools.chain([[]], iter(lambda: list(itertools.islice(remaining, _ROWS_OF_PIECE)), [])):
-        content = b"".join(chunk) if chunk else header
-        yield _values.joined(f"{position} {len(chunk)} {directory}".encode() + types.take(), content)
+    """Yields the pieces of a file. A chunk has a number of rows and their lines, whose types are recorded by then."""
+    position = 0
+    for count, content in itertools.chain([(0, header)], chunks):
+        yield _values.joined(f"{position} {count} {directory}".encode() + types.take(), content)
         position += len(content)
 
 
 def write_csv(
     style: Style,
-    records: Iterator[Any],
+    all_batches: Iterator[Batch],
     columns: Mapping[str, int],
     stored: Mapping[str, int] | None = None,
     directory: str = "",
 ) -> Iterator[bytes]:
     """Yields the pieces of a file. If no task has rows, it has the `stored` columns."""
     columns = columns or stored or {}
-    header = _csv_line(columns, style) if columns else b""
+    header = style.separator.join([_field(name, style) for name in columns]).encode() + b"\n" if columns else b""
     # Pandas has NaN for a missing value of any type. Only among numbers can it be a value.
-    others = [name for name, content in columns.items() if content > _Content.NUMBERS]
+    others = {name for name, content in columns.items() if content > _Content.NUMBERS}
     # Most readers skip a blank line. Only a missing text has no other form.
-    blank = b'""\n' if list(columns.values()) in ([_Content.NUMBERS], [_Content.TYPED]) else b"\n"
+    blank = '""' if list(columns.values()) in ([_Content.NUMBERS], [_Content.TYPED]) else ""
+    types = RecordedTypes()
+    types.add_csv_layout(style.separator)
 
-    def encode(record: Any) -> tuple[dict, bytes]:
-        row = as_row(record)
-        row = {**row, **{name: None for name in others if _is_nan(row.get(name))}}
-        line = _csv_line(map(row.get, columns), style)
-        return row, blank if line == b"\n" else line
+    def lines(count: int, lists: Mapping[Any, list]) -> bytes:
+        fields = [_fields(lists[name], style) if name in lists else [""] * count for name in columns]
+        texts = map(style.separator.join, zip(*fields)) if fields else [""] * count
+        return "\n".join([*[text or blank for text in texts], ""]).encode()
+
+    def encode(batch: Batch) -> tuple[int, bytes]:
+        lists = {name: _without_nan(values) if name in others else values for name, values in batch.columns.items()}
+        types.add_columns(lists)
+        try:
+            return batch.rows, lines(batch.rows, lists)
+        except (TypeError, ValueError):
+            for row in _vectors.as_rows(batch.rows, lists):  # The message names the first row that fails.
+                try:
+                    lines(1, {name: [value] for name, value in row.items()})
+                except (TypeError, ValueError) as error:
+                    blame(error, f"the record {describe(row)}")
+                    raise error from None
+            raise
 
     mark = "\ufeff".encode() if header and style.is_for_spreadsheet else b""
-    return _pieces(mark + header, records, encode, directory, style.separator)
+    return _pieces(mark + header, (encode(batch) for batch in all_batches), types, directory)
+
+
+def _without_nan(values: list) -> list:
+    has_floats = any(issubclass(kind, float) for kind in set(map(type, values)))
+    return [None if _is_nan(value) else value for value in values] if has_floats else values
 
 
 def _is_nan(value: Any) -> bool:
@@ -183,15 +254,22 @@ def _is_nan(value: Any) -> bool:
 def write_csv_groups(style: Style, keys: list, groups: Iterator[tuple], columns: Mapping[str, int]) -> Iterator[bytes]:
     in_files = {name: content for name, content in columns.items() if name not in keys}
     for directory, rows in groups:
-        yield from write_csv(style, iter(rows), in_files, None, directory)
+        yield from write_csv(style, batches(iter(rows)), in_files, None, directory)
 
 
 def write_json_groups(groups: Iterator[tuple]) -> Iterator[bytes]:
-    def encode(row: Any) -> tuple[Any, bytes]:
-        return row, _text.dumps(row) + b"\n"
+    def chunks(rows: Iterator[Any], types: RecordedTypes) -> Iterator[tuple[int, bytes]]:
+        def encode(row: Any) -> bytes:
+            line = _text.dumps(row) + b"\n"
+            types.add(row)
+            return line
+
+        while lines := [encode(row) for row in itertools.islice(rows, _ROWS_OF_PIECE)]:
+            yield len(lines), b"".join(lines)
 
     for directory, rows in groups:
-        yield from _pieces(b"", iter(rows), encode, directory)
+        types = RecordedTypes()
+        yield from _pieces(b"", chunks(iter(rows), types), types, directory)
 
 
 def write_json(records: Iterator[Any]) -> Iterator[bytes]:

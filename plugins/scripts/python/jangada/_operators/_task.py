@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import operator
 import threading
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Optional, Sequence
@@ -47,6 +48,7 @@ class Task:
         has_failed_calls: Whether a record was skipped because a function has failed.
         has_bad_rows: Whether a record was skipped because it could not be read.
         secrets: The values of the job's secrets, by their names.
+        parsed: Holds the record that a reader has made of the last input record, if it has made one.
     """
 
     def __init__(self, store: Store, instances: dict, code: str) -> None:
@@ -64,6 +66,7 @@ class Task:
         self.secrets: Mapping[str, str] = {}
         self.ticks = 0
         self.file: str | None = None
+        self.parsed: Sequence[Any] = ()
         self._records: Sequence[Any] = ()
         self._offsets: Sequence[int] = ()
         self._rest: Iterator[Any] = iter(())
@@ -71,8 +74,16 @@ class Task:
     def follow(self, records: list, offsets: Sequence[int] = ()) -> Iterator[Any]:
         """Returns an iterator over the next input records, and knows from then on which of them is being processed."""
         self._records, self._offsets, self._rest = records, offsets, iter(records)
+        self.parsed = ()
         self.ticks += 1
         return self._rest
+
+    @contextlib.contextmanager
+    def inside(self, records: list, offsets: Sequence[int]) -> Iterator[Iterator[Any]]:
+        """Like `follow`, for the records that the last input record contains. A failure stays at its record."""
+        outer = self._records, self._offsets, self._rest
+        yield self.follow(records, () if self.place().offset is None else offsets)
+        self._records, self._offsets, self._rest = outer
 
     def _index(self) -> int:
         return len(self._records) - operator.length_hint(self._rest) - 1
@@ -82,7 +93,7 @@ class Task:
 
     def record(self) -> Sequence[Any]:
         """Returns a list with the record that was taken last, or an empty list after the end of the input."""
-        return self._records[self._index() : self._index() + 1]
+        return self.parsed or self._records[self._index() : self._index() + 1]
 
     def place(self) -> Place:
         index = self._index()

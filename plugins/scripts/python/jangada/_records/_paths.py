@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import urllib.parse
-from typing import Any, Sequence
+from typing import Any, Iterable, Sequence
 
 from .._errors import DefinitionError, describe
 
@@ -16,6 +16,10 @@ _LOOKS_TYPED = re.compile(r"\s*([-.0-9]|(true|false|nan|inf|infinity)\s*$)", re.
 def looks_typed(text: str) -> bool:
     """Returns whether a reader could take a text for a number, a date or a truth value."""
     return bool(_LOOKS_TYPED.match(text))
+
+
+def any_looks_typed(texts: Iterable[str]) -> bool:
+    return any(map(_LOOKS_TYPED.match, texts))
 
 
 def _escaped(text: str) -> str:

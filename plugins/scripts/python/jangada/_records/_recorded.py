@@ -9,7 +9,7 @@ import dataclasses
 import datetime
 import decimal
 import re
-from typing import Any
+from typing import Any, Mapping
 
 from . import _table_values
 
@@ -73,6 +73,11 @@ class RecordedTypes:
             self._add_members(1, "", row)
         elif dataclasses.is_dataclass(row):
             self._add_members(1, "", {each.name: getattr(row, each.name) for each in dataclasses.fields(row)})
+
+    def add_columns(self, columns: Mapping[Any, list]) -> None:
+        """Examines the values of some rows, by the names of their columns."""
+        for name, values in columns.items():
+            self._add_elements(1, "/" + _ESCAPED.sub(_escape, str(name)), values)
 
     def add_csv_layout(self, separator: str) -> None:
         """Records the layout of a CSV file, so that a reader need not guess it."""

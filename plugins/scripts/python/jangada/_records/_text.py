@@ -13,7 +13,7 @@ import pathlib
 import re
 import struct
 import uuid
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from .._errors import describe
 
@@ -21,7 +21,7 @@ from .._errors import describe
 _DECIMAL_MARK = "\0decimal\0"
 _MARKED_DECIMAL = re.compile(r'"\\u0000decimal\\u0000([-+.\w]+)"')
 #: Python before 3.11 parses only fractions of 3 or 6 digits.
-_FRACTION = re.compile(r"\.(\d+)")
+_FRACTION = re.compile(r"\.(?!(?:\d{3}|\d{6})(?!\d))(\d+)")
 
 
 def _plain(value: Any) -> Any:
@@ -124,13 +124,28 @@ def _untag(members: dict) -> Any:
 
 
 #: With a hook, ``json.loads`` would build a decoder for each row.
-_decode_tagged = json.JSONDecoder(object_hook=_untag).decode
+_TAGGED = json.JSONDecoder(object_hook=_untag)
 
 
 def loads(row: bytes, errors: str = "surrogateescape") -> Any:
     """Parses JSON that the engine has written."""
     text = row.decode("utf-8", errors)
-    return _decode_tagged(text) if '{"\\u0000' in text else json.loads(text)
+    return _TAGGED.decode(text) if '{"\\u0000' in text else json.loads(text)
+
+
+def elements(content: bytes) -> Iterator[Any]:
+    """Parses the values between commas. If Python lacks one of them, the iterator first yields those before it."""
+    try:
+        return iter(loads(b"[%b]" % content, "strict"))
+    except ValueError:
+        return _one_by_one(content.decode())
+
+
+def _one_by_one(text: str) -> Iterator[Any]:
+    end = -1
+    while end < len(text):
+        value, end = _TAGGED.raw_decode(text, end + 1)
+        yield value
 
 
 def line(record: Any) -> bytes:

@@ -17,7 +17,7 @@ import struct
 import sys
 import types
 import uuid
-from typing import Any
+from typing import Any, Callable, Iterator
 
 from .. import _versions
 from .._errors import DefinitionError, describe
@@ -32,7 +32,12 @@ _versions.check(cloudpickle)
 SCALARS = frozenset((str, int, float, bool, type(None)))
 IMMUTABLE = SCALARS | {bytes, decimal.Decimal, datetime.date, datetime.datetime, datetime.time, datetime.timedelta}
 PROTOCOL = 5
+#: Common classes that the pickler does not know. cloudpickle's search for a reducer takes longer than pickling them.
+_REDUCE_THEMSELVES = frozenset(
+    (decimal.Decimal, datetime.date, datetime.datetime, datetime.time, datetime.timedelta, datetime.timezone)
+)
 
+_MAX_LIST_BYTES = 8 << 20
 #: Follows a pickle of both the key and the value. A pickle itself ends with a full stop.
 _HAS_KEY = b"k"
 _length = struct.Struct(">I").pack
@@ -138,9 +143,13 @@ class _Pickler(BasePickler):
             namespace[_keys.ORIGIN] = _PROCESS
 
     def reducer_override(self, value: Any) -> Any:
+        kind = type(value)
+        if kind in _REDUCE_THEMSELVES:
+            return value.__reduce_ex__(PROTOCOL)
+        if kind is type and value in _REDUCE_THEMSELVES:
+            return NotImplemented
         if id(value) in _names:
             return definition, (_names[id(value)],)
-        kind = type(value)
         if kind.__name__ == "Table" and kind.__module__ == "pyarrow.lib":
             from . import _ipc
 
@@ -167,19 +176,37 @@ def pack(value: Any) -> bytes:
     try:
         pickle.Pickler.dump(fast, value)
     except Exception:  # The value has a cycle, or cannot be pickled.
-        careful = _Pickler(False)
-        try:
-            careful.dump(value)
-        except Exception as error:
-            raise TypeError(
-                f"the {type(value).__name__} {describe(value)} cannot be pickled ({error}), so it cannot leave its"
-                " task: convert it to plain data, as with list(...) for an iterator"
-            ) from None
-        return b"".join(careful.pieces)
+        return _pack_carefully(value)
     result = b"".join(fast.pieces)
     fast.pieces.clear()
     _idle.append(fast)
     return result
+
+
+def _pack_carefully(value: Any) -> bytes:
+    """Pickles each object once, however often the value refers to it."""
+    careful = _Pickler(False)
+    try:
+        careful.dump(value)
+    except Exception as error:
+        raise TypeError(
+            f"the {type(value).__name__} {describe(value)} cannot be pickled ({error}), so it cannot leave its"
+            " task: convert it to plain data, as with list(...) for an iterator"
+        ) from None
+    return b"".join(careful.pieces)
+
+
+def pack_together(items: list, convert: Callable[[list], Any] = list) -> Iterator[bytes]:
+    """Packs what a function makes of a list, or of its parts if that would be too large for a record.
+
+    The items share the names of their columns and classes, which is faster than packing each.
+    """
+    content = _pack_carefully(convert(items))
+    if len(content) <= _MAX_LIST_BYTES or len(items) == 1:
+        yield content
+    else:
+        yield from pack_together(items[: len(items) // 2], convert)
+        yield from pack_together(items[len(items) // 2 :], convert)
 
 
 unpack = pickle.loads
@@ -215,8 +242,9 @@ def unpack_value(value: bytes) -> Any:
 
 def unpack_match(pair: bytes) -> tuple:
     """Returns the key and the two values of a match of a join. A side without a match is None."""
-    key, both = split(pair)
-    left, right = split(both)
+    start = 8 + int.from_bytes(pair[:4], "big")  # As two calls of `split`, without the copy between them.
+    middle = start + int.from_bytes(pair[start - 4 : start], "big")
+    key, left, right = pair[4 : start - 4], pair[start:middle], pair[middle:]
     if not left:
         key, value = restore(key, right)
         return key, (None, value)
@@ -234,6 +262,8 @@ def snapshot(value: Any) -> Any:
     if kind in IMMUTABLE:
         return value
     if kind is dict:
+        if IMMUTABLE.issuperset(map(type, value.values())):
+            return value.copy()
         return {name: item if type(item) in IMMUTABLE else snapshot(item) for name, item in value.items()}
     if kind is list or kind is tuple:
         return kind(value if IMMUTABLE.issuperset(map(type, value)) else [snapshot(item) for item in value])

@@ -10,6 +10,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.Values;
 import dev.jangada.api.type.Type;
 import java.util.List;
 import java.util.Optional;
@@ -685,4 +686,67 @@ public interface DataSet<T> {
      * @throws JobDefinitionException if the job already has an output, or this is called in a loop body
      */
     void discard();
+
+    /**
+     * Fails the job unless each record satisfies a condition. The check stands beside the job's outputs, and this data
+     * set needs no other use. A failure publishes nothing, is not retried, and shows the name and the record.
+     *
+     * <p>To check a total, call it on the result of {@link #count} or {@link #aggregate}. That has a record even if the
+     * input is empty:
+     *
+     * <pre>{@code
+     * visits.count().require("at least 1,000 rows", rows -> rows >= 1_000);
+     * }</pre>
+     *
+     * @param name what the check demands, for the message
+     * @param condition returns whether a record is acceptable
+     * @see dev.jangada.api.error.RequirementFailedException
+     */
+    void require(String name, FilterFunction<? super T> condition);
+
+    /**
+     * Passes all records of each task to a function, which returns the output records. Use it to open a connection once
+     * for each task. The result must not depend on how the records are divided among tasks, and a task without records
+     * does not call the function. The records wait on the worker's disk, which {@link #transform} avoids.
+     *
+     * <pre>{@code
+     * DataSet<Integer> sizes = urls.mapPartitions(all -> all.stream().map(url -> download(url).length).toList());
+     * }</pre>
+     *
+     * @param <R> the class of the results
+     * @param function gets records that it can iterate once; its result may be lazy, such as {@code stream::iterator}
+     * @return the results of all tasks
+     */
+    <R> DataSet<R> mapPartitions(MapFunction<Values<T>, ? extends Iterable<? extends R>> function);
+
+    /**
+     * Like {@link #mapPartitions(MapFunction)}, for a function that emits its results, which need not fit in memory.
+     *
+     * <pre>{@code
+     * DataSet<byte[]> pages = urls.mapPartitions(Type.BYTES, (all, out) -> {
+     *     all.forEach(url -> out.emit(download(url)));
+     * });
+     * }</pre>
+     *
+     * @param <R> the class of the results
+     * @param type the type of the results
+     * @param function gets records that it can iterate once
+     * @return the results of all tasks
+     */
+    <R> DataSet<R> mapPartitions(Type<R> type, FlatMapFunction<Values<T>, R> function);
+
+    /**
+     * Passes lists of records to a function, which returns any number of results for each list. Use it for a service or
+     * a model that takes many records in one call. The result must not depend on how the records are divided.
+     *
+     * <pre>{@code
+     * DataSet<String> lower = urls.mapBatches(100, batch -> batch.stream().map(String::toLowerCase).toList());
+     * }</pre>
+     *
+     * @param <R> the class of the results
+     * @param size the largest number of records in a list, at least 1
+     * @param function gets a list that it may keep, with at least one record
+     * @return the results of all lists
+     */
+    <R> DataSet<R> mapBatches(int size, MapFunction<List<T>, ? extends Iterable<? extends R>> function);
 }

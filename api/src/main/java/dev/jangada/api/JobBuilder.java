@@ -42,6 +42,96 @@ public interface JobBuilder {
     Arguments arguments();
 
     /**
+     * Returns the value of {@code --arg NAME=VALUE}. {@link #arguments()} has further ways to read one.
+     *
+     * <pre>{@code
+     * String day = job.arg("day");
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @return the value
+     * @throws dev.jangada.api.error.JobDefinitionException if the argument is not given
+     */
+    default String arg(String name) {
+        return arguments().required(name, "VALUE");
+    }
+
+    /**
+     * Returns the value of {@code --arg NAME=VALUE}, or a default.
+     *
+     * <pre>{@code
+     * String country = job.arg("country", "BR");
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is not given
+     * @return the value
+     */
+    default String arg(String name, String defaultValue) {
+        return arguments().string(name, defaultValue);
+    }
+
+    /**
+     * Returns the value of {@code --arg NAME=VALUE} as an int, or a default.
+     *
+     * <pre>{@code
+     * int top = job.arg("top", 10);
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is not given
+     * @return the value
+     */
+    default int arg(String name, int defaultValue) {
+        return arguments().intValue(name, defaultValue);
+    }
+
+    /**
+     * Returns the value of {@code --arg NAME=VALUE} as a long, or a default.
+     *
+     * <pre>{@code
+     * long minMillis = job.arg("min-millis", 1_000L);
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is not given
+     * @return the value
+     */
+    default long arg(String name, long defaultValue) {
+        return arguments().longValue(name, defaultValue);
+    }
+
+    /**
+     * Returns the value of {@code --arg NAME=VALUE} as a double, or a default.
+     *
+     * <pre>{@code
+     * double threshold = job.arg("threshold", 0.5);
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is not given
+     * @return the value
+     */
+    default double arg(String name, double defaultValue) {
+        return arguments().doubleValue(name, defaultValue);
+    }
+
+    /**
+     * Returns the value of {@code --arg NAME=VALUE}, which is true or false, or a default.
+     *
+     * <pre>{@code
+     * boolean isStrict = job.arg("strict", false);
+     * }</pre>
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is not given
+     * @return the value
+     */
+    default boolean arg(String name, boolean defaultValue) {
+        return arguments().contains(name) ? arguments().flag(name) : defaultValue;
+    }
+
+    /**
      * Reads lines of text. This is short for {@code read(Text.lines(), inputs)}. A line does not include its LF or
      * CRLF.
      *

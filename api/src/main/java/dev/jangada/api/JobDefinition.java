@@ -18,8 +18,8 @@ import dev.jangada.api.error.JobDefinitionException;
 public interface JobDefinition {
     /**
      * Describes the job. This method is called by the client, by the worker that plans the job, and again for every
-     * task attempt, so functions never need to be serialized. It must describe the same job whenever it gets the same
-     * arguments.
+     * task attempt that could tell its functions from those of an earlier call. Functions therefore never need to be
+     * serialized. It must describe the same job whenever it gets the same arguments.
      *
      * <p>A job is refused if this method, a static initializer or a function reads an environment variable, a system
      * property, a local file, or a static field that other code sets. Only functions may read the clock and random

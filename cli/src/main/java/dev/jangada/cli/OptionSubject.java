@@ -28,7 +28,7 @@ enum OptionSubject {
     TASKS("Tasks and scheduling", "--cache", "--no-speculation", "--priority", "--reduce-tasks", "--split-size"),
     FAILURES("Failures", "--attempt-timeout", "--attempts", "--checkpoint-every", "--deadline", "--skip-records"),
     RESUMING("Resuming", "--dry-run", "--from-step", "--hold-after", "--hold-for", "--keep-results", "--resume"),
-    REPEATING("Repeating a command", "--accept-stale", "--retry-failed", "--token"),
+    REPEATING("Repeating a command", "--accept-stale", "--rerun-stale", "--retry-failed", "--token"),
     WAITING("Waiting for the result", "--detach", "--json", "--max-wait", "--require-convergence"),
     MONITORING("Monitoring", "--console", "--flight-recorder", "--label", "--name", "--report", "--verbose");
 

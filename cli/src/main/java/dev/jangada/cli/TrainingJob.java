@@ -22,10 +22,14 @@ public final class TrainingJob implements JobDefinition {
             var best = job.read(Json.of(Sale.class)).keyBy(Sale::id).top(2, Sale::score);
             best.values().write(Parquet.output());
         } else {
-            var sales = job.read(Parquet.of(Sale.class)).filter(sale -> sale.id() > 0);
-            var totals = sales.keyBy(Sale::shop)
+            // Each read has one consumer, which therefore gets its columns.
+            var totals = job.read(Parquet.of(Sale.class))
+                    .filter(sale -> sale.id() > 0)
+                    .keyBy(Sale::shop)
                     .aggregate(Total.class, all -> all.sum(Sale::units).average(Sale::score));
-            var joined = sales.join(totals, Sale::shop, Total::shop).map((sale, total) -> total);
+            var joined = job.read(Parquet.of(Sale.class))
+                    .join(totals, Sale::shop, Total::shop)
+                    .map((sale, total) -> total);
             joined.orderBy(by -> by.desc(Total::score)).limit(10).write(Csv.output());
         }
     }

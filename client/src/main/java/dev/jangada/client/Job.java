@@ -155,7 +155,7 @@ public interface Job {
 
     /**
      * Adds the output to an existing named data set. Keys that already exist get the new values. The output must have
-     * the form {@code data:NAME}.
+     * the form {@code data:NAME}, or be a table of Iceberg or PostgreSQL, to which the rows are added.
      *
      * @return the modified copy
      */
@@ -357,4 +357,13 @@ public interface Job {
      * @return the modified copy
      */
     Job acceptStale();
+
+    /**
+     * Makes a repeated {@link #token(String) token} run the job again if the earlier one has ended and no longer
+     * answers the submission: its inputs have changed, its output is gone or replaced, or it is a different job. The
+     * new job may replace the output of the earlier one.
+     *
+     * @return the modified copy
+     */
+    Job rerunStale();
 }

@@ -11,6 +11,21 @@ import dev.jangada.api.annotation.Experimental;
  * @param name the name of the output
  * @param source returns one record for each record that the main format leaves out
  * @param sink writes these records
+ * @param limit the job fails if there are more of them; {@link Long#MAX_VALUE} for no limit
  */
 @Experimental
-public record RejectOutput<B>(String name, ReadFormat<B> source, WriteFormat<? super B> sink) {}
+public record RejectOutput<B>(String name, ReadFormat<B> source, WriteFormat<? super B> sink, long limit) {
+    /** The limit of a reader that sets none. */
+    public static final long DEFAULT_LIMIT = 1_000;
+
+    /**
+     * Creates an output with the {@link #DEFAULT_LIMIT}.
+     *
+     * @param name the name of the output
+     * @param source returns one record for each record that the main format leaves out
+     * @param sink writes these records
+     */
+    public RejectOutput(String name, ReadFormat<B> source, WriteFormat<? super B> sink) {
+        this(name, source, sink, DEFAULT_LIMIT);
+    }
+}

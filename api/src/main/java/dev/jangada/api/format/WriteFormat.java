@@ -6,6 +6,7 @@ import dev.jangada.api.type.Type;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,6 +60,18 @@ public interface WriteFormat<T> {
      * @return a function that returns a relative path such as {@code country=BR/year=2026}, or empty (the default)
      */
     default Optional<MapFunction<T, String>> directories(Type<T> type) {
+        return Optional.empty();
+    }
+
+    /**
+     * Says whether the job replaces only some of the {@link #directories} of an existing output, and keeps the others.
+     * They must have the form {@code key=value}.
+     *
+     * @param type the type of the records
+     * @return the directories to replace, or an empty list for those that get records; by default, no list, so that the
+     *     job writes a whole output
+     */
+    default Optional<List<String>> replacedDirectories(Type<T> type) {
         return Optional.empty();
     }
 

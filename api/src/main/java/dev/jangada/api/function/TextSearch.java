@@ -14,6 +14,7 @@ import dev.jangada.api.text.Utf8;
  * skips the other lines without splitting them. Instances are immutable and thread-safe.
  */
 public final class TextSearch implements FilterFunction<Utf8> {
+    /** The search for the substring. */
     private final ByteSearch search;
 
     private TextSearch(Utf8 substring) {

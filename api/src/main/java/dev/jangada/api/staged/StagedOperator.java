@@ -11,7 +11,7 @@ import java.util.Set;
  * stages are numbered from 0. Their tasks exchange blocks of bytes, and those of the last stage emit the operator's
  * records.
  *
- * <p>Every planning attempt and every task calls {@code define} again, and so gets its own instance. A field therefore
+ * <p>Every planning attempt and every task gets an instance that is as {@code define} has left it. A field therefore
  * does not carry a value from {@link #plan} to a task, or from one stage to the next. The bytes of the plan and of the
  * {@linkplain StagePlan#passing state} do. The job fails if {@code plan} changes a field that the tasks only read.
  *

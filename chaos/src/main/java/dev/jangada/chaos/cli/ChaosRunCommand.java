@@ -85,6 +85,13 @@ final class ChaosRunCommand implements Callable<Integer> {
     private int clients = Runtime.getRuntime().availableProcessors() < 4 ? 1 : 2;
 
     @Option(
+            names = "--nights",
+            paramLabel = "N",
+            description = "Add a client that loads, backfills and removes the days of a table for N nights, and checks"
+                    + " it after each. The faults continue until it is done.")
+    private int nights;
+
+    @Option(
             names = "--bound",
             paramLabel = "SECONDS",
             description = "Time limit for recovering from a fault, for a small job after it, and for a stall during it"
@@ -107,7 +114,8 @@ final class ChaosRunCommand implements Callable<Integer> {
         Set<FaultKind> kinds = kinds();
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
         Duration duration = Duration.ofMillis((long) (minutes * 60_000));
-        ChaosRun.Plan plan = new ChaosRun.Plan(chosen, duration, kinds, clients, Duration.ofSeconds(boundSeconds));
+        ChaosRun.Plan plan =
+                new ChaosRun.Plan(chosen, duration, kinds, clients, Duration.ofSeconds(boundSeconds), 0, nights);
         if (!System.getProperty("os.name").equals("Linux")) {
             throw CommandException.usage("chaos tests need Linux: run this in a virtual machine or a container");
         }
@@ -175,7 +183,7 @@ final class ChaosRunCommand implements Callable<Integer> {
     private String replay(long chosen, Set<FaultKind> kinds) {
         String list = String.join(",", kinds.stream().map(FaultKind::option).toList());
         String cluster = "--master-count " + masters + " --worker-count " + workers + " --executor " + executor
-                + (usesHosts ? " --test-bed" : "");
+                + (usesHosts ? " --test-bed" : "") + (nights > 0 ? " --nights " + nights : "");
         return "jangada chaos run " + cluster + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
                 + " --bound " + boundSeconds + (faults == null ? "" : " --faults " + list);
     }

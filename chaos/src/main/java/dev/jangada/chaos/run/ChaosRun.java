@@ -59,9 +59,22 @@ public final class ChaosRun {
      * @param clients the number of clients that submit jobs
      * @param bound the time limit for recovering from a fault, for the probe job after it, and for a stall during it
      * @param minFaults the minimum number of scheduled faults, even if they take longer than {@code duration}
+     * @param nights how many nights a further client keeps a table, even if they take longer than {@code duration}
      */
     public record Plan(
-            long seed, Duration duration, Set<FaultKind> faults, int clients, Duration bound, int minFaults) {
+            long seed,
+            Duration duration,
+            Set<FaultKind> faults,
+            int clients,
+            Duration bound,
+            int minFaults,
+            int nights) {
+
+        /** Creates a plan without a table. */
+        public Plan(long seed, Duration duration, Set<FaultKind> faults, int clients, Duration bound, int minFaults) {
+            this(seed, duration, faults, clients, bound, minFaults, 0);
+        }
+
         /** Copies the set. */
         public Plan {
             faults = Set.copyOf(faults);
@@ -139,10 +152,7 @@ public final class ChaosRun {
             ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
             Monitor monitor = new Monitor(target.health(), work.client(), ledger, hashes, timeline);
             DaemonThreads.start("chaos-monitor", monitor);
-            Random seeds = new Random(plan.seed());
-            for (int client = 0; client < plan.clients(); client++) {
-                work.begin(seeds.nextLong());
-            }
+            startClients(work);
             // The first job waits for every JVM to warm up, which is not the cost of a fault.
             begin("running the first jobs", "the first job to finish");
             MixedJob first = mix.probe();
@@ -170,6 +180,21 @@ public final class ChaosRun {
                     new RunResult.Faults(
                             checks.injected(waits), skipped, monitor.failovers(), faults.recoveries(), resumed),
                     checks.overload());
+        }
+    }
+
+    private void startClients(Workload work) {
+        Random seeds = new Random(plan.seed());
+        for (int client = 0; client < plan.clients(); client++) {
+            work.begin(seeds.nextLong());
+        }
+        if (plan.nights() > 0) {
+            work.beginTable(
+                    JobMix.outputs(target.data()).resolve("lake"),
+                    seeds.nextLong(),
+                    plan.nights(),
+                    nights ->
+                            timeline.add(Kind.NOTE, "the table was compared with its model on " + nights + " nights"));
         }
     }
 
@@ -208,7 +233,7 @@ public final class ChaosRun {
         int passedOver = 0;
         for (int turn = 0; keepGoing && passedOver < 2 * target.variants().size(); turn++) {
             PlannedFault fault = schedule.next();
-            long left = turn < plan.minFaults()
+            long left = turn < plan.minFaults() || work.isKeepingTable()
                     ? Long.MAX_VALUE
                     : plan.duration().minus(timeline.elapsed()).toNanos();
             if (unavailable.contains(fault.variant().kind()) || fault.duration().toNanos() > left) {

@@ -13,6 +13,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.common.DaemonThreads;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * The clients of a chaos run. Each has its own thread, repeatedly submits jobs from the {@link JobMix}, and records
@@ -41,6 +43,7 @@ final class Workload implements AutoCloseable {
     private final JobWaits waits;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("chaos-client"));
+    private volatile boolean isKeepingTable;
 
     /**
      * Creates a workload without clients.
@@ -67,6 +70,24 @@ final class Workload implements AutoCloseable {
     /** Starts a client. The seed determines its jobs. */
     void begin(long seed) {
         threads.execute(() -> submitForEver(new Random(seed)));
+    }
+
+    /** Starts a client that keeps a table in a directory, and reports the number of its nights when it stops. */
+    void beginTable(Path directory, long seed, int nights, IntConsumer done) {
+        NightlyTable table = new NightlyTable(directory, client, findings, jobLimit, seed);
+        isKeepingTable = true;
+        threads.execute(() -> {
+            try {
+                done.accept(table.run(nights, () -> stopping.getCount() == 0));
+            } finally {
+                isKeepingTable = false;
+            }
+        });
+    }
+
+    /** Returns whether the client of {@link #beginTable} has nights left. */
+    boolean isKeepingTable() {
+        return isKeepingTable;
     }
 
     private void submitForEver(Random random) {

@@ -68,6 +68,8 @@ public final class PackageQueryCommand implements Callable<Integer> {
                                         "path", output.path(),
                                         "format", output.format(),
                                         "partitions", output.partitions(),
+                                        "replaces", output.replaced().isPresent(),
+                                        "replaced", output.replaced().orElse(List.of()),
                                         "overwrites", output.overwrites(),
                                         "spreadsheet", output.isForSpreadsheet(),
                                         "compression", output.compression(),

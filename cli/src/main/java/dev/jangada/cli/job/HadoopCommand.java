@@ -8,6 +8,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.ClientTimeouts;
+import dev.jangada.client.internal.shipping.Token;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.hadoop.gateway.Gateway;
 import dev.jangada.hadoop.job.Settings;
@@ -103,10 +104,13 @@ public final class HadoopCommand implements Callable<Integer> {
                 .filter(name -> System.getProperty(name) != null)
                 .forEach(name -> options.add(0, "-D" + name + "=" + System.getProperty(name)));
         tokens.check(cluster.masters(terminal).isPresent());
-        if (tokens.token().isGiven()) {
+        if (tokens.token().onStale() == Token.OnStale.RERUN) {
+            throw CommandException.usage("a Hadoop job cannot replace its output, so it has no --rerun-stale: remove"
+                    + " the output, and the job runs again");
+        } else if (tokens.token().isGiven()) {
             options.add("-D" + Settings.TOKEN + "=" + tokens.token().text());
             options.add("-D" + Settings.RETRY_FAILED + "=" + tokens.token().retriesFailed());
-            options.add("-D" + Settings.ACCEPT_STALE + "=" + tokens.token().acceptsStale());
+            options.add("-D" + Settings.ACCEPT_STALE + "=" + (tokens.token().onStale() == Token.OnStale.ACCEPT));
         }
         List<String> command =
                 new ArrayList<>(HadoopJvm.find(terminal.environment()).driverCommand(options));

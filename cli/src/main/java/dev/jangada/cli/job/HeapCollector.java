@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Collects the old generation of an embedded run when it outgrows a third of the memory of the slots. Java 25 would
+ * Collects the old generation of an embedded run when it outgrows a quarter of the memory of the slots. Java 25 would
  * wait until the heap is at its limit, which is far higher so that user code can hold large data. After a collection,
- * the heap may grow by 2 MiB for each CPU millisecond that it took, and at least by an eighth of the budget. Large live
- * data is therefore collected rarely.
+ * the heap may grow by 2 MiB for each CPU millisecond that it took, but at most by twice the live data, and at least by
+ * an eighth of the budget. Large live data is therefore collected rarely.
  */
 final class HeapCollector {
     private HeapCollector() {}
@@ -26,14 +26,15 @@ final class HeapCollector {
 
     private static void watch(Runtime jvm) {
         long budget = ExecutorSettings.ownProcess(jvm.availableProcessors()).memoryBytes();
-        for (long limit = budget / 3;
+        for (long limit = budget / 4;
                 ;
                 LockSupport.parkNanos(Duration.ofMillis(50).toNanos())) {
             if (jvm.totalMemory() - jvm.freeMemory() > limit && oldBytes() > limit) { // The first test is cheaper.
                 long before = cpuTime().toMillis();
                 System.gc();
-                long growth = Math.max(budget / 8, (cpuTime().toMillis() - before) * (2 << 20));
-                limit = Math.max(budget / 3, oldBytes() + growth);
+                long live = oldBytes();
+                long earned = Math.min(2 * live, (cpuTime().toMillis() - before) * (2 << 20));
+                limit = Math.max(budget / 4, live + Math.max(budget / 8, earned));
             }
         }
     }

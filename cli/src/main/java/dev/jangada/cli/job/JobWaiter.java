@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.error.RequirementFailedException;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.JobReport;
 import dev.jangada.cli.render.ProgressView;
@@ -145,6 +146,7 @@ final class JobWaiter {
         });
         if (form.json() && terminal.request() != null) {
             JobReport.guesses(end, terminal.err()); // A session shows no summary, but passes these lines on.
+            JobReport.partitions(end, terminal.err());
         }
         return switch (end.state()) {
             case SUCCEEDED ->
@@ -157,9 +159,14 @@ final class JobWaiter {
                 JobReport.failure(
                         end, commandSuffix.map(suffix -> "jangada jobs explain " + job + suffix), verbose, terminal);
                 commandSuffix.ifPresent(suffix -> printResumeCommand(terminal, end, suffix));
-                yield ExitCode.FAILED;
+                yield hasFailedCheck(info) ? ExitCode.CHECK_FAILED : ExitCode.FAILED;
             }
         };
+    }
+
+    private static boolean hasFailedCheck(JobInfo job) {
+        return job.getFailureException().getExceptionsList().stream()
+                .anyMatch(thrown -> thrown.getClassName().equals(RequirementFailedException.class.getName()));
     }
 
     /** Prints how to resume or discard a job, if it is paused or held. */

@@ -13,6 +13,7 @@ import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  jangada output verify counts",
             "  jangada output verify counts --json",
-            "  jangada output remove counts --masters PROFILE"
+            "  jangada output remove counts --masters PROFILE",
+            "  jangada output remove lake/events/day=2026-03-01"
         })
 public final class OutputCommand {
     private final Terminal terminal;
@@ -46,7 +48,7 @@ public final class OutputCommand {
             @Mixin OutputOption form) {
         OutputVerification found;
         try {
-            found = Storages.forPath(directory).verify(directory);
+            found = new Tables(Storages.forPath(directory)).verify(directory);
         } catch (StorageException e) {
             throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         }
@@ -83,8 +85,9 @@ public final class OutputCommand {
 
     @Command(
             name = "remove",
-            description = "Delete an output through the cluster, without direct access to the storage."
-                    + " You must be its owner or an operator.")
+            description =
+                    "Delete an output, or one partition of a table. On a cluster, this needs no direct access to the"
+                            + " storage, and you must be its owner or an operator.")
     int remove(
             @Parameters(paramLabel = "DIR", description = "the job's output directory") String directory,
             @Mixin TokenOptions tokens,

@@ -30,8 +30,7 @@ public final class PluginCommandLine extends JobCommandLine {
             "--secret",
             "--skip-records",
             "--require-convergence",
-            "--collect",
-            "--append");
+            "--collect");
 
     private final JobCommand plugin;
     private final CommandLine line;

@@ -35,6 +35,12 @@ final class TokenOptions {
                             + " or replaced")
     private boolean acceptsStale;
 
+    @Option(
+            names = "--rerun-stale",
+            description = "with --token: run again if that job has ended and its inputs, its output or its code have"
+                    + " changed since")
+    private boolean rerunsStale;
+
     private @Nullable Token token;
 
     /**
@@ -47,6 +53,10 @@ final class TokenOptions {
             throw CommandException.usage("--retry-failed needs --token, which identifies the job to retry");
         } else if (given == null && acceptsStale) {
             throw CommandException.usage("--accept-stale needs --token, which identifies the job to accept");
+        } else if (given == null && rerunsStale) {
+            throw CommandException.usage("--rerun-stale needs --token, which identifies the job to run again");
+        } else if (acceptsStale && rerunsStale) {
+            throw CommandException.usage("--accept-stale and --rerun-stale exclude each other: remove one");
         } else if (given != null && (given.isBlank() || given.length() > MAX_LENGTH)) {
             throw CommandException.usage("--token takes 1 to " + MAX_LENGTH + " characters, and must not be blank");
         } else if (given != null && !hasCluster) {
@@ -58,7 +68,9 @@ final class TokenOptions {
     /** Returns the given token, or the random one of this command. */
     Token token() {
         if (token == null) {
-            token = Token.of(Optional.ofNullable(given), retriesFailed, acceptsStale);
+            Token.OnStale onStale =
+                    rerunsStale ? Token.OnStale.RERUN : acceptsStale ? Token.OnStale.ACCEPT : Token.OnStale.REFUSE;
+            token = Token.of(Optional.ofNullable(given), retriesFailed, onStale);
         }
         return token;
     }

@@ -12,7 +12,7 @@ import org.slf4j.Marker;
 final class JobLogFilter extends TurboFilter {
     /** Jangada and the libraries that it calls in the thread of an attempt. They keep their configured levels. */
     private static final Pattern FRAMEWORK = Pattern.compile(
-            "(dev\\.jangada|io\\.(netty|grpc)|software\\.amazon|org\\.apache\\.(hadoop|parquet|avro|ratis))\\.");
+            "(dev\\.jangada|io\\.(netty|grpc)|software\\.amazon|org\\.apache\\.(hadoop|hc|iceberg|parquet|avro|ratis))\\.");
 
     /** Returns whether a line of this logger, written by the calling thread, comes from a job. */
     static boolean isOfJob(String logger) {

@@ -5,6 +5,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
 import dev.jangada.common.CacheReport;
 import dev.jangada.common.InputNote;
+import dev.jangada.common.PartitionNote;
 import dev.jangada.planner.graph.CounterNames;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
@@ -102,8 +103,14 @@ public final class JobReport {
                     + Format.count(job.outputRecords() - (hasRejects ? rejected : 0), "record")
                     + (hasRejects ? " and " + Format.count(rejected, "rejected record") : ""));
             to.println("  output  " + job.output().get());
+            partitions(job, to);
         }
         to.flush();
+    }
+
+    /** Prints which partitions a job has added, replaced and dropped. */
+    public static void partitions(JobStatus job, PrintStream to) {
+        PartitionNote.lines(job.counters()).forEach(line -> to.println("  table   " + line));
     }
 
     /**
@@ -142,9 +149,12 @@ public final class JobReport {
             to.println("  note    a loop reached its iteration limit without converging: consider raising the limit");
         }
         job.counters().forEach((name, count) -> {
-            if (name.startsWith(REJECTED) && count > 0) {
+            if (isOfRejects(job, name) && !name.startsWith(REJECTED) && count > 0) {
+                PartitionNote.rejects(job.counters())
+                        .ifPresent(directory -> to.println("  note    the rejected records are in " + directory));
+            } else if (name.startsWith(REJECTED) && count > 0) {
                 to.println("  note    rejected " + Format.count(count, "bad record") + ": see the output "
-                        + name.substring(REJECTED.length()));
+                        + PartitionNote.rejects(job.counters()).orElse(name.substring(REJECTED.length())));
             }
         });
     }

@@ -20,6 +20,8 @@ public final class ExitCode {
     public static final int OUTCOME_UNKNOWN = 7;
     /** A chaos run found no violation, but it lost a worker while the machine was overloaded. */
     public static final int INCONCLUSIVE = 8;
+    /** The job's data has failed a check of {@code require}, or has too many bad rows. */
+    public static final int CHECK_FAILED = 9;
     /** The command was interrupted. Shells use this code for SIGINT. */
     public static final int INTERRUPTED = 130;
 

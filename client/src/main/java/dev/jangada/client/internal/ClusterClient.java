@@ -49,7 +49,7 @@ final class ClusterClient implements Jangada {
         JobSettings job = JobSettings.of(given);
         return submit(
                 job,
-                Token.of(job.token(), false, job.acceptsStale()),
+                Token.of(job.token(), false, job.onStale()),
                 JobSubmission.of(job, embedded != null, this::defaultWarehouse));
     }
 
@@ -62,7 +62,7 @@ final class ClusterClient implements Jangada {
                     "collect returns the records and writes no files: remove the job's output path",
                     null);
         }
-        Token token = Token.of(job.token(), false, job.acceptsStale());
+        Token token = Token.of(job.token(), false, job.onStale());
         try (ReturnedOutput output = ReturnedOutput.create(
                 embedded == null ? Optional.of(masters.masters()) : Optional.empty(),
                 token,
@@ -112,12 +112,12 @@ final class ClusterClient implements Jangada {
 
     @Override
     public void remove(String output) {
-        remove(output, Token.of(Optional.empty(), false, false));
+        remove(output, Token.of(Optional.empty(), false, Token.OnStale.REFUSE));
     }
 
     @Override
     public void remove(String output, String token) {
-        remove(output, Token.of(Optional.of(token), false, false));
+        remove(output, Token.of(Optional.of(token), false, Token.OnStale.REFUSE));
     }
 
     private void remove(String output, Token token) {

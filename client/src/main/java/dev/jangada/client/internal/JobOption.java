@@ -14,7 +14,10 @@ public enum JobOption {
             "DIR",
             "a new directory or data:NAME for the output; without it, the first records are printed"),
     OVERWRITE(boolean.class, "", "replace an existing output on success"),
-    APPEND(boolean.class, "", "add to the data set given as --output data:NAME; existing keys get the new values"),
+    APPEND(
+            boolean.class,
+            "",
+            "add to the data set, or the table of Iceberg or PostgreSQL, given as --output; existing keys of a data set get the new values"),
     COMPRESS(Codec.class, "gzip|zstd", "compress the output; Parquet and Avro use the codec inside their files"),
     REDUCE_TASKS(Integer.class, "N", "number of reduce tasks and of output parts"),
     SPLIT_SIZE(String.class, "SIZE", "input size of a map task, such as 256MiB or 2GB (default: grows with the input)"),

@@ -67,6 +67,7 @@ final class MainLauncher {
                 case "--warehouse" -> job = job.warehouse(value(parts));
                 case "--token" -> job = job.token(value(parts));
                 case "--accept-stale" -> job = job.acceptStale();
+                case "--rerun-stale" -> job = job.rerunStale();
                 case "--masters" -> masters = value(parts);
                 default -> job = apply(parts);
             }
@@ -98,6 +99,6 @@ final class MainLauncher {
         for (JobOption option : JobOption.values()) {
             usage.append((option.option() + " " + option.label()).strip()).append(", ");
         }
-        return usage + "--token TOKEN, --accept-stale, --warehouse LOCATION and --masters HOST:PORT,...";
+        return usage + "--token TOKEN, --accept-stale, --rerun-stale, --warehouse LOCATION and --masters HOST:PORT,...";
     }
 }

@@ -172,7 +172,7 @@ final class TranscriptCommands {
                         worker,
                         new AttemptResult.Intermediate(counters(rest), 10, number(rest, "version", 0), size(rest)));
             case "checked" -> new Command.CommitAttempt(attempt, worker, checked(rest));
-            case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
+            case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done(counters(rest)));
             case "cleaned" ->
                 new Command.CommitAttempt(attempt, worker, new AttemptResult.Cleaned(rest.contains("published")));
             case "fail" ->
@@ -241,7 +241,7 @@ final class TranscriptCommands {
                 Collections.nCopies(
                         number(words, "long-arguments", 0), new JobSpec.Argument("text", "x".repeat(65_000))),
                 List.of(new JobSpec.Input("/in", "in")),
-                output.equals("-") ? Optional.empty() : Optional.of(JobSpec.Output.files(output)),
+                output.equals("-") ? Optional.empty() : Optional.of(output(output, words)),
                 options);
         TreeMap<String, String> labels = new TreeMap<>();
         words.stream()
@@ -417,5 +417,11 @@ final class TranscriptCommands {
             }
         }
         return otherwise;
+    }
+
+    private static JobSpec.Output output(String path, List<String> words) {
+        return words.contains("partitions")
+                ? new JobSpec.Output.Files(path, false, List.of(new JobSpec.Output.Table("", List.of())))
+                : JobSpec.Output.files(path);
     }
 }

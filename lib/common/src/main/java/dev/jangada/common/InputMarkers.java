@@ -215,8 +215,11 @@ public final class InputMarkers {
                         + TABLES.get(i).getKey() + ", as "
                         + PrintableText.ofLine(shown)
                         + " shows. Only the table's metadata says which files and rows are"
-                        + " current, and Jangada does not read it: export the table to plain files with a"
-                        + " program that does.";
+                        + (TABLES.get(i).getKey().equals("Iceberg")
+                                ? " current: name it as iceberg://CATALOG/NAMESPACE/TABLE, or export the table to plain"
+                                        + " files."
+                                : " current, and Jangada does not read it: export the table to plain files with a"
+                                        + " program that does.");
             }
         }
         return unfinished(shown);

@@ -3,6 +3,7 @@ package dev.jangada.data;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.table.Tables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -174,8 +175,7 @@ public final class Snapshot {
     public List<String> verify() throws StorageException {
         List<String> damages = new ArrayList<>();
         for (Run run : version.runs()) {
-            damages.addAll(log.warehouse()
-                    .storage()
+            damages.addAll(new Tables(log.warehouse().storage())
                     .verify(log.runDirectory(run.tag()))
                     .damages());
         }

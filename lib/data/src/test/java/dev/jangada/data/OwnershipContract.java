@@ -13,6 +13,7 @@ import dev.jangada.storage.Principal;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ public abstract class OwnershipContract {
     }
 
     private static String ownerOf(String output) throws IOException {
-        assertThat(STORAGE.verify(output).isIntact()).isTrue();
+        assertThat(new Tables(STORAGE).verify(output).isIntact()).isTrue();
         return STORAGE.ancestors(output)
                 .get(0)
                 .publisher()

@@ -3,6 +3,8 @@ package dev.jangada.engine;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.common.type.RecordBatch;
+import dev.jangada.engine.column.ColumnPipeline;
+import dev.jangada.engine.column.CurrentRow;
 import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.input.NumberReader;
 import dev.jangada.engine.input.RecordReader;
@@ -23,10 +25,8 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StagedStep;
-import dev.jangada.planner.transform.StageClasses;
 import dev.jangada.planner.transform.TaskOperators;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +45,8 @@ final class MapInput {
     private final long firstRecord;
     private final InputTracker tracker = new InputTracker();
 
-    /** The batch of the current file, and the loop that takes its records. */
-    private @Nullable RecordBatch looped;
-
-    private @Nullable BatchConsumer loop;
+    /** Created for the first batch. */
+    private @Nullable ColumnPipeline columns;
 
     /**
      * Prepares the input of a task, or of one of its units.
@@ -94,7 +92,8 @@ final class MapInput {
             if (plan.staged().isPresent()) {
                 runStage(plan.staged().get(), pipeline, pipeline.open(sink, new UnlocatedTaskContext(tally, latch)));
             } else {
-                readAll(reader, pipeline, pipeline.open(sink, new LocatedTaskContext(reader, tally, latch)));
+                pipeline.open(sink, new LocatedTaskContext(reader, tally, latch));
+                readAll(reader, pipeline, sink);
             }
             pipeline.finish();
         }
@@ -114,8 +113,9 @@ final class MapInput {
         });
     }
 
-    private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
+    private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> sink)
             throws IOException, TaskException {
+        Operator<Object, Object> first = pipeline.operatorAfter(0);
         long records = firstRecord;
         long skipped = 0;
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
@@ -144,7 +144,7 @@ final class MapInput {
                 reportProgress(reader);
             }
             RecordBatch batch = maySkip || mayStop ? null : reader.nextBatch();
-            records += batch == null ? 0 : readBatches(batch, records, reader, pipeline, first);
+            records += batch == null ? 0 : readBatches(batch, records, reader, pipeline, sink);
         }
         try {
             pipeline.drain();
@@ -161,23 +161,21 @@ final class MapInput {
 
     /** Takes records from batches as long as the reader has any, and returns their number. */
     private long readBatches(
-            RecordBatch start, long before, RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
+            RecordBatch start, long before, RecordReader reader, Pipeline pipeline, Operator<Object, Object> sink)
             throws IOException, TaskException {
-        if (start != looped) {
-            looped = start;
-            loop = StageClasses.create(
-                    BatchLoop.class, start.constructor(), first, tracker, latch, environment.cancellation());
+        if (columns == null || !columns.takes(start)) {
+            CurrentRow current = new CurrentRow(tracker, latch, environment.cancellation());
+            columns = new ColumnPipeline(start.vectors(), branch.transforms(), pipeline, sink, current);
         }
         long records = before;
         for (RecordBatch batch = start; batch != null; batch = reader.nextBatch()) {
             records -= batch.taken();
             try {
-                Objects.requireNonNull(loop).consume(batch, records + batch.taken());
+                columns.consume(batch, records + batch.taken(), tally);
             } catch (Throwable e) {
                 throw failure(e, records + batch.taken() - 1, reader, pipeline);
             }
             records += batch.taken();
-            latch.check();
             reportProgress(reader);
         }
         tally.add(Counter.MAP_BATCHED_RECORDS, records - before);

@@ -14,6 +14,7 @@ import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.GraphSource;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.NextStep;
@@ -100,13 +101,14 @@ public final class SequentialJob {
     /**
      * Runs the job. The output parts are written but not published.
      *
-     * @param graphs builds a new graph on each call. Each task and each planning phase gets its own graph, as on a
-     *     cluster, so state in a function has the same effect in both
+     * @param graphs gives each task and each planning phase its own graph, as on a cluster, so state in a function has
+     *     the same effect in both
      */
-    public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
+    public SequentialJob run(GraphSource graphs) throws TaskException, IOException {
         Files.createDirectories(environment.workDirectory());
-        PlanCursor position =
-                PlanCursor.START.started(request.reducers(), graphs.get().fingerprint());
+        JobGraph first = graphs.get();
+        PlanCursor position = PlanCursor.START.started(request.reducers(), first.fingerprint());
+        graphs.giveBack(first);
         Counters counted = Counters.NONE;
         for (Optional<NextStep> next = Optional.of(new NextStep(position, List.of())); next.isPresent(); ) {
             String step = "step-" + ++steps;
@@ -118,9 +120,10 @@ public final class SequentialJob {
                     SplitPlanner.resolve(graph, next.get().cursor(), counts, broadcasts, request, environment);
             PhysicalStep plan = plan(graph, cursor, step, broadcasts);
             observer.accept(plan, cursor);
-            counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), step);
+            counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), graphs, step);
             counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops()));
             next = plan.next();
+            graphs.giveBack(graph);
             Set<String> keeps = new HashSet<>(next.map(NextStep::retainedSteps).orElse(List.of()));
             keeps.add(step);
             for (String earlier : List.copyOf(results.keySet())) {
@@ -138,7 +141,7 @@ public final class SequentialJob {
         return graph.step(cursor, step);
     }
 
-    private Counters runStep(PhysicalStep plan, Supplier<PhysicalStep> taskPlans, String step)
+    private Counters runStep(PhysicalStep plan, Supplier<PhysicalStep> taskPlans, GraphSource graphs, String step)
             throws TaskException, IOException {
         Counters counted = Counters.NONE;
         int reduces = plan.reduces(request.reducers());
@@ -150,7 +153,9 @@ public final class SequentialJob {
             Split split = Split.decode(planned.splits().get(index).encode());
             MapTask task = new MapTask(index, 0, split, reduces, planned.ranges());
             tasks++;
-            MapResult result = MapRunner.run(taskPlans.get(), task, limit.watch(written, environment));
+            PhysicalStep own = taskPlans.get();
+            MapResult result = MapRunner.run(own, task, limit.watch(written, environment));
+            graphs.giveBack(own.graph());
             limit.enforce(written, result.shuffled().bytes());
             counted = counted.plus(result.counters());
             keep(result.run(), runs);
@@ -173,8 +178,10 @@ public final class SequentialJob {
             ReduceTask task = input.task(index, 0, read.size(), reduces);
             Iterator<Segment> segments = delivery.apply(segments(read, input)).iterator();
             tasks++;
-            ReduceResult result = ReduceRunner.run(
-                    taskPlans.get(), task, segments::next, limit.watch(nextShuffle(plan), environment));
+            PhysicalStep own = taskPlans.get();
+            ReduceResult result =
+                    ReduceRunner.run(own, task, segments::next, limit.watch(nextShuffle(plan), environment));
+            graphs.giveBack(own.graph());
             limit.enforce(nextShuffle(plan), result.shuffled().bytes());
             counted = counted.plus(result.counters());
             keep(result.run(), made);

@@ -195,7 +195,7 @@ class DataPathTest {
         Counters counters = run(
                         job -> sales(job, 200_000).keyBy(Sale::id).count().discard(), AMPLE)
                 .counters();
-        assertThat(counters.get(Counter.COMBINE_INPUT_RECORDS)).isEqualTo(2 << 16);
+        assertThat(counters.get(Counter.COMBINE_INPUT_RECORDS)).isEqualTo(2 * 61_440);
         assertThat(counters.get(Counter.REDUCE_INPUT_GROUPS)).isEqualTo(200_000);
     }
 

@@ -14,6 +14,7 @@ import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.GraphSource;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.storage.memory.InMemoryStorage;
@@ -130,6 +131,11 @@ public final class LocalJob {
 
     /** Runs the job and returns the sum of the counters; the output is in the storage. */
     public Counters run() throws TaskException, IOException {
+        return run(() -> JobGraph.of(definition, Arguments.none()).with(joinLimits));
+    }
+
+    /** Runs other graphs than those of the definition. */
+    Counters run(GraphSource graphs) throws TaskException, IOException {
         List<InputPattern> read = inputs.isEmpty() ? List.of(new InputPattern("*", "*")) : inputs;
         SplitRequest request = new SplitRequest(read, reducers, splitBytes, 2);
         TaskEnvironment environment = new TaskEnvironment(
@@ -145,7 +151,7 @@ public final class LocalJob {
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
         List<String> described = new ArrayList<>();
         job.observe((step, cursor) -> step.label().joins().forEach(join -> described.add(join.describe())));
-        job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()).with(joinLimits));
+        job.with(layout).run(graphs);
         steps = job.steps();
         tasks = job.tasks();
         joins = described;

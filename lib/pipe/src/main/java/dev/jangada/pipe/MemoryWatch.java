@@ -80,9 +80,10 @@ final class MemoryWatch {
     }
 
     private static Optional<Long> number(String file, String label) {
-        String text = StartedProcesses.read(Path.of("/proc", file));
-        return text.lines()
-                .filter(line -> line.startsWith(label))
+        String text = "\n" + StartedProcesses.read(Path.of("/proc", file));
+        int start = text.indexOf("\n" + label);
+        return (start < 0 ? "" : text.substring(start + 1))
+                .lines()
                 .findFirst()
                 .map(line -> Long.valueOf(line.replaceAll("\\D", "")));
     }

@@ -7,6 +7,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.common.DaemonThreads;
 import dev.jangada.common.Platform;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,6 +34,9 @@ public final class RunningCommand implements AutoCloseable {
 
     private static final long THREAD_TIMEOUT_MILLIS = 1_000;
 
+    /** If the messages of a command do not end this soon after its process group, another process holds them open. */
+    private static final long GROUP_TIMEOUT_MILLIS = 50;
+
     private final Command command;
 
     /** How messages refer to the command. */
@@ -44,6 +48,11 @@ public final class RunningCommand implements AutoCloseable {
     private final ByteSink input = new ByteSink(BlockExchange.BLOCK_BYTES);
     private final List<Thread> threads = new ArrayList<>();
     private boolean hasUnsentInput;
+    private boolean isFinished;
+    private boolean isClosed;
+
+    /** Whether the guard belongs to a {@link CommandSeries}. */
+    private boolean sharesGuard;
 
     /** Set while the command can serve another job. */
     private @Nullable Spare spare;
@@ -86,11 +95,21 @@ public final class RunningCommand implements AutoCloseable {
      */
     public static RunningCommand start(
             Command command, String subject, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
+        return launch(command, subject, DataChannels.STANDARD, null).attachLines(inputs, out);
+    }
+
+    static RunningCommand start(
+            Command command, CommandSeries series, List<CommandScope.Input> inputs, Consumer<Utf8> out) {
+        RunningCommand running = launch(command, subjectOf(command), DataChannels.STANDARD, series);
+        running.sharesGuard = true;
+        return running.attachLines(inputs, out);
+    }
+
+    private RunningCommand attachLines(List<CommandScope.Input> inputs, Consumer<Utf8> out) {
         LineSplitter lines = new LineSplitter(subject, out);
-        RunningCommand running = launch(command, subject, DataChannels.STANDARD);
-        running.attach(inputs, lines::accept, false);
-        running.endOfOutput = lines::finish;
-        return running;
+        attach(inputs, lines::accept, false);
+        endOfOutput = lines::finish;
+        return this;
     }
 
     /**
@@ -107,7 +126,7 @@ public final class RunningCommand implements AutoCloseable {
                 .filter(RunningCommand::closeUnlessQuiet)
                 .or(() -> idle.flatMap(all -> all.takeForkServer(spareKey(command)))
                         .map(found -> found.startChild(command)))
-                .orElseGet(() -> launch(command, subjectOf(command), DataChannels.SEPARATE));
+                .orElseGet(() -> launch(command, subjectOf(command), DataChannels.SEPARATE, null));
         running.attach(scope.inputs(), out, true);
         return running;
     }
@@ -186,17 +205,20 @@ public final class RunningCommand implements AutoCloseable {
         return false;
     }
 
-    private static RunningCommand launch(Command command, String subject, DataChannels channels) {
+    private static RunningCommand launch(
+            Command command, String subject, DataChannels channels, @Nullable CommandSeries series) {
         if (Platform.isWindows()) {
             throw CommandException.permanent(Platform.refusal("a task that runs a command, Python or Node"));
         }
         CommandScope scope = CommandScope.current();
         try {
-            WorkingDirectory directory = WorkingDirectory.create(
-                    scope, channels == DataChannels.SEPARATE ? scope.stepDirectory() : scope.scratchDirectory());
+            Path parent = channels == DataChannels.SEPARATE ? scope.stepDirectory() : scope.scratchDirectory();
+            WorkingDirectory directory =
+                    series == null ? WorkingDirectory.create(scope, parent) : series.newDirectory(scope);
             ProcessTree processes;
             try {
-                processes = ProcessTree.start(command, channels, directory, scope.host());
+                Guard guard = series == null ? Guard.start(directory.path()) : series.nextGuard(scope);
+                processes = ProcessTree.start(command, channels, directory, guard, scope.host());
             } catch (IOException | RuntimeException e) {
                 WorkingDirectory.delete(directory.path());
                 throw e;
@@ -270,6 +292,7 @@ public final class RunningCommand implements AutoCloseable {
         }
         awaitSuccess();
         endOfOutput.run();
+        isFinished = true;
         errors.addCountersTo(context);
     }
 
@@ -388,11 +411,15 @@ public final class RunningCommand implements AutoCloseable {
     /** Kills the processes that remain, completes the log, and deletes the working directory. */
     @Override
     public void close() {
+        if (isClosed) {
+            return; // The guard may now watch another command.
+        }
+        isClosed = true;
         try {
-            processes.kill();
-            blocks.abandon();
-            for (Thread thread : threads) {
-                thread.join(THREAD_TIMEOUT_MILLIS);
+            if (!endsWithItsGroup()) {
+                processes.kill();
+                blocks.abandon();
+                joinThreads(THREAD_TIMEOUT_MILLIS);
             }
         } catch (InterruptedException e) {
             blocks.abandon();
@@ -400,5 +427,17 @@ public final class RunningCommand implements AutoCloseable {
         } finally {
             WorkingDirectory.delete(directory.path());
         }
+    }
+
+    /** Ends a successful command of a series without a search of all processes. Returns whether that has sufficed. */
+    private boolean endsWithItsGroup() throws InterruptedException {
+        return sharesGuard && isFinished && processes.killGroup() && joinThreads(GROUP_TIMEOUT_MILLIS);
+    }
+
+    private boolean joinThreads(long millis) throws InterruptedException {
+        for (Thread thread : threads) {
+            thread.join(millis);
+        }
+        return threads.stream().noneMatch(Thread::isAlive);
     }
 }

@@ -47,8 +47,9 @@ public final class StartedProcesses {
 
     /** Lets a process outlive the job whose thread has started it. */
     static void exempt(Process process) {
-        EXEMPT.removeIf(known -> !known.isAlive());
-        EXEMPT.add(process.toHandle());
+        if (EXEMPT.add(process.toHandle())) {
+            EXEMPT.removeIf(known -> !known.isAlive());
+        }
     }
 
     /** Adds a new mark to the environment of a child JVM that is about to start. */

@@ -71,15 +71,38 @@ final class WorkingDirectory {
     /** The directory. */
     private final Path path;
 
-    WorkingDirectory(Path path) {
+    /** The directory with the files that Node and Python load first. */
+    private final Path preloads;
+
+    private WorkingDirectory(Path path, Path preloads) {
         this.path = path;
+        this.preloads = preloads;
     }
 
     Path path() {
         return path;
     }
 
+    /** Creates a directory that has its own preloads. */
     static WorkingDirectory create(CommandScope scope, Path parent) throws IOException {
+        Path path = createLinked(scope, parent);
+        writePreloads(path);
+        return new WorkingDirectory(path, path);
+    }
+
+    /** Creates a directory that uses a result of {@link #createPreloads}. */
+    static WorkingDirectory create(CommandScope scope, Path parent, Path preloads) throws IOException {
+        return new WorkingDirectory(createLinked(scope, parent), preloads);
+    }
+
+    /** Creates a directory with the preloads of several commands. */
+    static Path createPreloads(Path parent) throws IOException {
+        Path path = Files.createTempDirectory(parent, "jangada-preloads-").toAbsolutePath();
+        writePreloads(path);
+        return path;
+    }
+
+    private static Path createLinked(CommandScope scope, Path parent) throws IOException {
         Optional<Path> shipped = scope.shippedFiles();
         Path path = Files.createTempDirectory(parent, "jangada-command-").toAbsolutePath();
         if (shipped.isPresent()) {
@@ -90,10 +113,13 @@ final class WorkingDirectory {
             }
         }
         Files.createDirectories(path.resolve(TEMPORARY));
+        return path;
+    }
+
+    private static void writePreloads(Path path) throws IOException {
         Files.writeString(path.resolve(NODE_PRELOAD), BLOCKING_OUTPUT, StandardOpenOption.CREATE_NEW);
         Path python = Files.createDirectory(path.resolve(PYTHON_PRELOAD));
         Files.writeString(python.resolve("sitecustomize.py"), FLUSH_ON_EXIT);
-        return new WorkingDirectory(path);
     }
 
     /** Returns the complete environment of a command. */
@@ -117,11 +143,11 @@ final class WorkingDirectory {
         String packed = granted.get(CommandScope.ENVIRONMENT_VARIABLE);
         String first = packed == null ? "" : packed + "/bin:";
         environment.put("PATH", first + path + File.pathSeparator + environment.get("PATH"));
-        String preload = path.resolve(NODE_PRELOAD).toString().replaceAll("[\"\\\\]", "\\\\$0");
+        String preload = preloads.resolve(NODE_PRELOAD).toString().replaceAll("[\"\\\\]", "\\\\$0");
         environment.merge("NODE_OPTIONS", "--require \"" + preload + "\"", (given, ours) -> given + " " + ours);
         environment.merge(
                 "PYTHONPATH",
-                path.resolve(PYTHON_PRELOAD).toString(),
+                preloads.resolve(PYTHON_PRELOAD).toString(),
                 (given, ours) -> ours + File.pathSeparator + given);
         return environment;
     }
@@ -155,7 +181,7 @@ final class WorkingDirectory {
     }
 
     /** Looks up a program as a shell would that runs in this directory. */
-    Optional<Path> find(String program, String searchPath) {
+    private Optional<Path> find(String program, String searchPath) {
         Stream<String> directories =
                 program.contains("/") ? Stream.of("") : Stream.of(searchPath.split(File.pathSeparator));
         return directories

@@ -189,6 +189,48 @@ class RunningCommandIT {
         await().until(() -> !isRunning(pid));
     }
 
+    private List<String> shell(CommandSeries series, String script) throws InterruptedException {
+        List<String> output = new ArrayList<>();
+        try (RunningCommand running =
+                series.start(Command.shell(script), List.of(), line -> output.add(line.toString()))) {
+            running.finish(context);
+        }
+        return output;
+    }
+
+    @Test
+    void commandsOfASeriesShareAGuardAndPreloadsButNoDirectory() throws InterruptedException {
+        List<List<String>> runs = new ArrayList<>();
+        try (CommandSeries series = new CommandSeries()) {
+            for (int i = 0; i <= CommandSeries.COMMANDS_PER_GUARD; i++) {
+                runs.add(shell(series, "printf '%s\\n' $JANGADA_COMMAND $PYTHONPATH $PWD *; : > litter"));
+            }
+        }
+        assertThat(runs).allSatisfy(printed -> assertThat(printed).endsWith("*"));
+        // A busy machine can cause an early replacement of the guard.
+        assertThat(runs.stream().map(printed -> printed.get(0)).distinct()).hasSizeBetween(2, 20);
+        assertThat(runs.stream().map(printed -> printed.get(1)).distinct()).hasSize(1);
+        assertThat(runs.stream().map(printed -> printed.get(2))).doesNotHaveDuplicates();
+        assertThat(runs.get(0).subList(1, 3)).noneMatch(path -> Files.exists(Path.of(path)));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void seriesLeavesNoProcessBehind() throws InterruptedException {
+        String detached;
+        try (CommandSeries series = new CommandSeries()) {
+            // The first stays in the process group, and the second holds the standard error open.
+            for (String orphan : List.of("env -i sleep 600 &> /dev/null", "setsid sleep 600 > /dev/null")) {
+                String pid = shell(series, orphan + " & echo $!").get(0);
+                await().until(() -> !isRunning(pid));
+            }
+            assertThatThrownBy(() -> shell(series, "exit 3")).hasMessageContaining("code 3");
+            detached = shell(series, "setsid -f sh -c 'echo $$; exec sleep 600 > /dev/null' 2> /dev/null")
+                    .get(0);
+        }
+        await().until(() -> !isRunning(detached));
+    }
+
     @Test
     void commandDoesNotSeeAnOrderlyEndOfAFailedInput() throws Exception {
         Path started = directory.resolve("started");

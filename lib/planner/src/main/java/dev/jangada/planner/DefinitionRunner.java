@@ -20,7 +20,7 @@ final class DefinitionRunner {
     }
 
     private static JobGraph define(JobDefinition definition, Arguments arguments, OutputOptions output) {
-        GraphBuilder builder = new GraphBuilder(arguments);
+        GraphBuilder builder = new GraphBuilder(arguments, output);
         try {
             definition.define(builder);
         } catch (JobDefinitionException e) {
@@ -32,7 +32,7 @@ final class DefinitionRunner {
         if (!EngineAccess.unknownArguments(arguments).isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
         }
-        return builder.graph(output, definition instanceof StatedCode stated ? Optional.of(stated) : Optional.empty());
+        return builder.graph(definition instanceof StatedCode stated ? Optional.of(stated) : Optional.empty());
     }
 
     static JobGraph run(Class<?> definitionClass, Arguments arguments, OutputOptions output) {

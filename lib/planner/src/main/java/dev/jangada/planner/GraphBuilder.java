@@ -20,12 +20,15 @@ import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
 import dev.jangada.api.internal.model.Conversion;
 import dev.jangada.api.internal.model.JobTypes;
+import dev.jangada.api.internal.rejects.Rejects;
 import dev.jangada.api.staged.StagedOperator;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.common.DataSetNames;
 import dev.jangada.common.OutputNames;
+import dev.jangada.common.TableWrite;
 import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.ExternalRows;
 import dev.jangada.planner.check.Captures;
 import dev.jangada.planner.check.LostOrder;
 import dev.jangada.planner.graph.BroadcastValue;
@@ -78,6 +81,7 @@ final class GraphBuilder implements JobBuilder {
     private static final Pattern INPUT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
     private final Arguments arguments;
+    private final OutputOptions options;
     /** Data sets that no operator or sink has used yet. */
     private final Set<Object> unused = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -102,11 +106,16 @@ final class GraphBuilder implements JobBuilder {
     private final List<SinkNode> sinks = new ArrayList<>();
     private final Set<String> outputNames = new LinkedHashSet<>();
 
-    GraphBuilder(Arguments arguments) {
+    GraphBuilder(Arguments arguments, OutputOptions options) {
         this.arguments = arguments;
+        this.options = options;
     }
 
-    JobGraph graph(OutputOptions options, Optional<StatedCode> statedCode) {
+    Optional<ExternalRows> outputTable() {
+        return options.table();
+    }
+
+    JobGraph graph(Optional<StatedCode> statedCode) {
         if (!reads) {
             throw new JobDefinitionException("the job reads nothing: begin with readText() or another read method");
         }
@@ -117,8 +126,9 @@ final class GraphBuilder implements JobBuilder {
         if (!unused.isEmpty()) {
             throw new JobDefinitionException(
                     "the job creates a data set that it never uses: operators such as filter and"
-                            + " map return a new data set, so use the result or remove the call");
+                            + " map return a new data set, so use the result, check it with require, or remove the call");
         }
+        checkReplacedPartitions();
         LostOrder.check(nodes, sinks);
         if (expensiveFunctions) {
             nodes.all().forEach(this::materializeSampledInput);
@@ -126,6 +136,22 @@ final class GraphBuilder implements JobBuilder {
         JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget, statedCode, secrets);
         JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
+    }
+
+    /** Any other output of such a job would have to be replaced as a whole, and lose what earlier jobs wrote. */
+    private void checkReplacedPartitions() {
+        List<TableWrite> tables =
+                sinks.stream().flatMap(sink -> sink.replaced().stream()).toList();
+        boolean hasUnnamed = tables.stream().anyMatch(table -> table.name().isEmpty());
+        for (SinkNode sink : tables.isEmpty() ? List.<SinkNode>of() : sinks) {
+            if (sink.replaced().isEmpty() ? !sink.name().equals(Optional.of(OutputNames.REJECTS)) : sink.isRejects()) {
+                throw new JobDefinitionException("the job replaces partitions, so " + sink.callSite() + " must do so"
+                        + " too, unless it writes the plain output " + OutputNames.REJECTS
+                        + ": change that call, or move it to another job");
+            } else if (hasUnnamed && tables.size() > 1) {
+                throw new JobDefinitionException("the job replaces partitions of several tables: give each a name");
+            }
+        }
     }
 
     /** Stores the input of a total-order sort, so that sampling its keys calls no function of the job. */
@@ -156,7 +182,7 @@ final class GraphBuilder implements JobBuilder {
 
     private <B> void writeRejects(RejectOutput<B> rejects, String... inputs) {
         Counter rejected = counter("rejected." + rejects.name());
-        read(rejects.source(), inputs)
+        Rejects.read(rejects, this, inputs)
                 .filter(record -> {
                     rejected.add(1);
                     return true;

@@ -6,6 +6,7 @@ import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.staged.StagedOperator;
+import dev.jangada.common.TableWrite;
 import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
@@ -45,6 +46,7 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.TableSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.transform.Requirement;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.usercode.CallSite;
@@ -67,8 +69,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The validated graph of a job, together with its physical plan. Steps are compiled from it one at a time.
  *
- * <p>A graph is never serialized. Each attempt builds its own by calling {@code define}, so a definition must produce
- * the same graph every time. Not thread-safe: the graph holds user functions and is owned by one attempt.
+ * <p>A graph is never serialized. Each process builds its own by calling {@code define}, so a definition must produce
+ * the same graph every time. Not thread-safe: the graph holds user functions and is owned by one attempt at a time. A
+ * {@link GraphPool} may pass it on to another.
  */
 public final class JobGraph {
     /** The label of the engine's counter. */
@@ -206,6 +209,20 @@ public final class JobGraph {
     /** Returns the sinks. If there are several, each writes to named outputs. */
     public List<SinkNode> sinks() {
         return sinks;
+    }
+
+    /** Returns the nodes of the job's calls of {@code require}. Nothing reads them. */
+    public List<Node> checks() {
+        return nodes.all().stream()
+                .filter(node -> node instanceof Node.Transformed step
+                        && step.transform() instanceof Transform.Filter filter
+                        && filter.condition() instanceof Requirement)
+                .toList();
+    }
+
+    /** Returns the tables of which the job replaces some partitions. It has none if it writes a whole output. */
+    public List<TableWrite> replacedTables() {
+        return sinks.stream().flatMap(sink -> sink.replaced().stream()).toList();
     }
 
     /** Returns the constant output names of the definition. Functions can add other names at run time. */

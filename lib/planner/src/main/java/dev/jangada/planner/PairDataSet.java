@@ -54,6 +54,7 @@ import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.DuplicateKeyFilter;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.PipeTransforms;
@@ -234,7 +235,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     public PairDataSet<K, V> returns(Type<K> keys, Type<V> values) {
         PairDataSet<K, V> pairs = valueType.trySet(values)
                 ? this
-                : thenPairs(new Transform.MapValues(value -> value), LazyType.of(values));
+                : thenPairs(new Transform.MapValues(KnownFunctions.ITSELF), LazyType.of(values));
         Type<Object> stored = LazyType.of(keys).asStoredKey().type();
         return stored == NullableKeyType.plain(keyType.type()) ? pairs : pairs.withKeys(stored);
     }
@@ -312,7 +313,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private Node tagged(UnaryOperator<Order<V>> order) {
         SortOrder<V> keys = SortOrder.of(order);
         job.use(this);
-        return job.nodes().withSortKey(node, pair -> keys.tag(((Pair) pair).value()), keys.signature());
+        return job.nodes().withSortKey(node, keys, keys.signature());
     }
 
     @Override
@@ -600,9 +601,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     PairDataSet<K, V> withoutMissingKeys() {
         options.requireDefault();
-        return mayHaveMissingKeys()
-                ? thenPairs(new Transform.Filter(pair -> !MissingValues.isIn(((Pair) pair).key())), valueType)
-                : this;
+        return mayHaveMissingKeys() ? thenPairs(new Transform.Filter(KnownFunctions.HAS_KEY), valueType) : this;
     }
 
     <R> KeyedDataSet<K, R> joined(PairDataSet<K, ?> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {

@@ -22,6 +22,7 @@ import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.ReduceFunction;
+import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.model.Description;
@@ -48,11 +49,14 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.LimitOperator;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.PartitionOperator;
 import dev.jangada.planner.transform.PipeTransforms;
+import dev.jangada.planner.transform.Requirement;
 import dev.jangada.planner.transform.Sampler;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.usercode.CallSite;
@@ -140,7 +144,8 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     /** Gives all records the same key, and sends them to one reduce task. */
     private PairDataSet<Long, T> asOneGroup() {
-        return this.<Long, T>keyed(record -> ONLY_KEY, LazyType.of(Type.LONG)).inSinglePartition();
+        return this.<Long, T>keyed(new KnownFunctions.Constant(ONLY_KEY), LazyType.of(Type.LONG))
+                .inSinglePartition();
     }
 
     @Override
@@ -167,7 +172,7 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public RecordDataSet<T> returns(Type<T> declared) {
-        return type.trySet(declared) ? this : then(new Transform.Map(record -> record), LazyType.of(declared));
+        return type.trySet(declared) ? this : then(new Transform.Map(KnownFunctions.ITSELF), LazyType.of(declared));
     }
 
     LazyType type() {
@@ -177,6 +182,46 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <R> DataSet<R> transform(Type<R> result, Supplier<? extends Operator<? super T, R>> factory) {
         return then(new Transform.UserDefined(erase(factory), CallSite.current().toString()), LazyType.of(result));
+    }
+
+    @Override
+    public <R> DataSet<R> mapPartitions(MapFunction<Values<T>, ? extends Iterable<? extends R>> function) {
+        return inGroupsOf(
+                Long.MAX_VALUE,
+                (records, out) -> function.map(records).forEach(out::emit),
+                LazyType.elementOf(function));
+    }
+
+    @Override
+    public <R> DataSet<R> mapPartitions(Type<R> result, FlatMapFunction<Values<T>, R> function) {
+        return inGroupsOf(Long.MAX_VALUE, function, LazyType.of(result));
+    }
+
+    @Override
+    public <R> DataSet<R> mapBatches(int size, MapFunction<List<T>, ? extends Iterable<? extends R>> function) {
+        if (size < 1) {
+            throw new JobDefinitionException("mapBatches(" + size + ", ...): the size must be at least 1");
+        }
+        return inGroupsOf(
+                size,
+                (records, out) -> function.map(records.toList()).forEach(out::emit),
+                LazyType.elementOf(function));
+    }
+
+    private <R> DataSet<R> inGroupsOf(long size, FlatMapFunction<Values<T>, R> function, LazyType result) {
+        Type<Object> records = type.type();
+        return then(
+                new Transform.UserDefined(
+                        () -> new PartitionOperator(records, size, erase(function)),
+                        CallSite.current().toString()),
+                result);
+    }
+
+    /** The check is a result that no step reads. All of those are computed before the job publishes. */
+    @Override
+    public void require(String name, FilterFunction<? super T> condition) {
+        RecordDataSet<T> none = then(new Transform.Filter(new Requirement(name, erase(condition))), type);
+        job.nodes().materialized().add(none.use());
     }
 
     @Override
@@ -251,7 +296,7 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public KeyedDataSet<T, Long> countByValue() {
-        return this.<T, Long>pairs((record, out) -> out.emit(record, 1), type, LazyType.of(Type.LONG))
+        return this.<T, Long>pairs(KnownFunctions.COUNT_ONCE, type, LazyType.of(Type.LONG))
                 .count();
     }
 
@@ -259,7 +304,9 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public DataSet<Long> count() {
-        return map(record -> true).aggregate(Total.class, Aggregates::count).map(Total::count);
+        return this.<Boolean>then(new Transform.Map(KnownFunctions.TRUE), LazyType.of(Type.of(Boolean.class)))
+                .aggregate(Total.class, Aggregates::count)
+                .map(Total::count);
     }
 
     @Override
@@ -298,7 +345,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     public DataSet<T> orderBy(UnaryOperator<Order<T>> order) {
         Node input = use();
         SortOrder<T> keys = SortOrder.of(order);
-        Node tagged = job.nodes().withSortKey(input, keys::tag, keys.signature());
+        Node tagged = job.nodes().withSortKey(input, keys, keys.signature());
         return unchanged(job.register(new RecordDataSet<>(job, new PendingSort(job, tagged, type), type)));
     }
 
@@ -463,7 +510,12 @@ final class RecordDataSet<T> implements DataSet<T> {
         write(erase(format), Optional.of(job.namedOutput(output)));
     }
 
-    private void write(WriteFormat<Object> format, Optional<String> name) {
+    private void write(WriteFormat<Object> given, Optional<String> name) {
+        WritesRows table = given.getClass().getAnnotation(WritesRows.class);
+        WriteFormat<Object> format = job.outputTable()
+                .filter(any -> table != null && name.isEmpty())
+                .map(rows -> table.value().getEnumConstants()[0].into(given, rows))
+                .orElse(given);
         if (format instanceof TextWriteFormat || format instanceof StandardFormats.TextByName) {
             if (format != TextWriteFormat.RAW) {
                 type.checkText(true);
@@ -476,7 +528,6 @@ final class RecordDataSet<T> implements DataSet<T> {
                 return;
             }
         }
-        WritesRows table = format.getClass().getAnnotation(WritesRows.class);
         if (table != null) {
             DynamicType<?> rows = table.value().getEnumConstants()[0];
             UnaryOperator<Object> toRow = rows.from(type.type(), format).orElse(null);

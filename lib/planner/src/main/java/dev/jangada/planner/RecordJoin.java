@@ -9,6 +9,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.types.MissingValues;
 import dev.jangada.usercode.CallSite;
@@ -71,12 +72,11 @@ final class RecordJoin {
 
     /** With {@code allowsNull}, null becomes an empty {@code Optional}, which matches nothing. */
     private static MapFunction<Object, Object> comparable(MapFunction<Object, Object> key, boolean allowsNull) {
-        return record -> {
-            Object found = key.map(record);
-            return found == null && allowsNull
-                    ? Optional.empty()
-                    : JoinKeys.widened(MissingValues.unwrap(FunctionResults.requireNonNull("key", found)));
-        };
+        return new KnownFunctions.Converted(
+                key,
+                found -> found == null && allowsNull
+                        ? Optional.empty()
+                        : JoinKeys.widened(MissingValues.unwrap(FunctionResults.requireNonNull("key", found))));
     }
 
     private void compareClassesAtRunTime() {

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.api.Priority;
 import dev.jangada.common.DataSetNames;
+import dev.jangada.common.ExternalTable;
+import dev.jangada.common.TableWrite;
 import dev.jangada.protocol.v1.DataSetOutput;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.FilesOutput;
@@ -19,13 +21,18 @@ import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WriteMode;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Builds and reads the parts of a {@link JobRequest}. Descriptions are for people, and no code parses them. */
 public final class JobRequests {
+    /** The label of a job that was run again. Its value is the id of the first run, whose token follows it. */
+    public static final String RERUN_LABEL = "rerun-of";
+
     private JobRequests() {}
 
     /** Returns the program that a class defines. */
@@ -43,6 +50,56 @@ public final class JobRequests {
         return OutputTarget.newBuilder()
                 .setFiles(FilesOutput.newBuilder().setPath(path).setOverwrite(overwrite))
                 .build();
+    }
+
+    /** Returns a directory of whose tables a job replaces some partitions. */
+    public static OutputTarget partitions(String path, List<TableWrite> tables) {
+        FilesOutput.Builder files = FilesOutput.newBuilder().setPath(path);
+        tables.forEach(table -> files.addTablesBuilder().setName(table.name()).addAllPartitions(table.partitions()));
+        return OutputTarget.newBuilder().setFiles(files).build();
+    }
+
+    /** Returns the tables of which a job replaces some partitions. It has none if it writes a whole output. */
+    public static List<TableWrite> tables(OutputTarget output) {
+        return output.getFiles().getTablesList().stream()
+                .map(table -> new TableWrite(table.getName(), table.getPartitionsList()))
+                .toList();
+    }
+
+    /**
+     * Returns whether a change at a path makes the result of a job stale. It does not in a table that the job itself
+     * changes, and a database cannot tell whether it has changed.
+     */
+    public static boolean isWatched(String path, OutputTarget output) {
+        String written = output.getFiles().getPath();
+        if (ExternalTable.isExternal(path)) {
+            return !ExternalTable.isInDatabase(path)
+                    && !(ExternalTable.isExternal(written)
+                            && asDirectory(ExternalTable.tableOf(path))
+                                    .startsWith(asDirectory(ExternalTable.tableOf(written))));
+        }
+        return output.getFiles().getTablesCount() == 0 || !asDirectory(path).startsWith(asDirectory(written));
+    }
+
+    /** Returns the external tables that a job reads or writes. */
+    public static List<String> externalTables(JobRequest request) {
+        return Stream.concat(
+                        request.getInputsList().stream().map(JobRequests::location),
+                        Stream.of(location(request.getOutput())))
+                .filter(ExternalTable::isExternal)
+                .toList();
+    }
+
+    /** Returns the names of the secrets that hold the passwords of a job's external tables. */
+    public static List<String> passwords(JobRequest request) {
+        return externalTables(request).stream()
+                .flatMap(location -> ExternalTable.secretOf(location).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static String asDirectory(String path) {
+        return path.replaceFirst("^s3a:", "s3:").replaceFirst("/*$", "/");
     }
 
     /** Returns the output that is written to a named data set. */

@@ -1,5 +1,6 @@
 package dev.jangada.storage;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.common.Platform;
 import java.io.File;
 import java.nio.file.Files;
@@ -54,7 +55,14 @@ public final class AbsolutePaths {
     /** Throws an {@link InvalidPathException} if a URI has a password. The exception does not contain the password. */
     public static void checkNoPassword(String path) {
         Matcher password = PASSWORD.matcher(path);
-        if (password.matches()) {
+        if (ExternalTable.isExternal(path)
+                && (password.matches()
+                        || path.split("[?&]query=", 2)[0].matches("(?is).*[?&]\\w*(password|token)\\b.*"))) {
+            throw new InvalidPathException(
+                    path.substring(0, path.indexOf(':')) + "://...",
+                    "a location must not contain credentials. Put the password of a database into a secret and add"
+                            + " ?secret=NAME, and the token of a catalog into its file of settings");
+        } else if (password.matches()) {
             throw new InvalidPathException(
                     password.group(1) + "..." + password.group(2),
                     "a location must not contain credentials. For S3, set AWS_ACCESS_KEY_ID and"

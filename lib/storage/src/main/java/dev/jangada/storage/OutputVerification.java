@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param job the job that wrote the output
  * @param parts the number of parts in the manifest
- * @param records the total number of records, according to the manifest
+ * @param records the total number of records, according to the manifest, without rejected ones
  * @param bytes the total size, according to the manifest
  * @param damages one message per problem, each naming a file; empty if the output is intact
  */

@@ -98,6 +98,11 @@ public final class PartNames {
         return Optional.empty();
     }
 
+    /** Returns whether a name is that of a file with which Jangada marks an output. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name);
+    }
+
     /** Returns whether a name ends with the extension of a table, which other programs read by its directory. */
     public static boolean isTable(String name) {
         return TABLE.matcher(name).find();

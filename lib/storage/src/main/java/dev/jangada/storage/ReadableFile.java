@@ -1,9 +1,10 @@
 package dev.jangada.storage;
 
+import dev.jangada.common.ExternalFile;
 import java.io.Closeable;
 
 /** An open file that supports positional reads. Thread-safe. */
-public interface ReadableFile extends Closeable {
+public interface ReadableFile extends ExternalFile.Source, Closeable {
 
     /**
      * Hints that the bytes from {@code from} to {@code to}, and perhaps a few more, will be read sequentially. A remote

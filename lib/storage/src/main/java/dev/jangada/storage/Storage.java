@@ -79,14 +79,13 @@ public interface Storage {
     void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException;
 
     /**
-     * Reads a whole published output and compares it with its manifest.
+     * Returns the files of an output, with the operations that replace some of its partitions. Creates no files.
      *
-     * @param output the job's output path
-     * @throws StorageException if there is no output, the manifest is corrupt, the storage fails, or it does not
-     *     support verification
+     * @throws StorageException if the storage does not support this
      */
-    default OutputVerification verify(String output) throws StorageException {
-        throw StorageException.permanent("Cannot verify " + output + ": its storage keeps no checksums of outputs.");
+    default TableFiles table(String directory) throws StorageException {
+        throw StorageException.permanent("Cannot verify or change " + directory
+                + ": its storage keeps no manifests; choose a file system, HDFS or S3.");
     }
 
     /**

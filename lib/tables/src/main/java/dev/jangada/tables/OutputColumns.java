@@ -39,8 +39,10 @@ record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasA
                 throw refusal(column, "has a record without components, which Parquet cannot store: drop it");
             }
             List<Shape.Field> fields = struct.fields().stream()
-                    .map(each -> Shape.Field.of(
-                            each.column(), stored(column.isEmpty() ? each.column() : column, each.shape())))
+                    .map(each -> new Shape.Field(
+                            each.component(),
+                            each.column(),
+                            stored(column.isEmpty() ? each.column() : column, each.shape())))
                     .toList();
             return new Shape.Struct(struct.typeName(), fields, struct.constructor(), struct.accessor());
         }

@@ -13,6 +13,7 @@ import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.api.type.Type;
 import dev.jangada.common.type.DynamicType;
+import dev.jangada.common.type.ExternalRows;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.ShapeCodec;
@@ -162,11 +163,24 @@ enum RowType implements DynamicType<Row> {
 
     @Override
     public Optional<Survey<Row>> survey(WriteFormat<Object> output) {
-        return output instanceof TableOutput table ? table.survey() : Optional.empty();
+        return rowsOf(output).flatMap(TableOutput::survey);
     }
 
     @Override
     public Optional<UnaryOperator<Object>> from(Type<?> values, WriteFormat<Object> output) {
-        return output instanceof TableOutput table ? table.toRows(values) : Optional.empty();
+        return rowsOf(output).flatMap(table -> table.toRows(values));
+    }
+
+    @Override
+    public WriteFormat<Object> into(WriteFormat<Object> output, ExternalRows table) {
+        return rowsOf(output).orElseThrow().into(table);
+    }
+
+    private static Optional<TableOutput> rowsOf(WriteFormat<Object> output) {
+        return switch (output) {
+            case TableOutput table -> Optional.of(table);
+            case TargetOutput target -> Optional.of(target.rows());
+            default -> Optional.empty();
+        };
     }
 }

@@ -119,14 +119,25 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
     /**
      * Writes bad rows to a named output instead of failing the job. They are {@link RejectedRow}s in JSON lines, and
      * the counter {@code rejected.OUTPUT} counts them. The job's other outputs must then have names too, unless this
-     * one is {@code _rejects}. The input is read twice. A corrupt file, a file without a required column, or an input
-     * in which every row is bad still fails the job.
+     * one is {@code _rejects}. The input is read twice. A corrupt file, a file without a required column, an input
+     * in which every row is bad, or more bad rows than {@link #maxErrors} allows still fail the job.
      *
      * @param output the name of the output
      * @return the changed format
      */
     public final F rejects(String output) {
         return with(source.with(source.shape(), Optional.of(output)));
+    }
+
+    /**
+     * Sets how many bad rows {@link #rejects} may list. With more, the job fails as it does after a failed check. The
+     * default is 1,000.
+     *
+     * @param count the limit for the whole input, at least 0; {@link Long#MAX_VALUE} for none
+     * @return the changed format
+     */
+    public final F maxErrors(long count) {
+        return with(source.with(source.table().with(TableOption.MAX_ERRORS, Long.toString(count))));
     }
 
     /**
@@ -220,7 +231,9 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
 
     @Override
     public final Optional<RejectOutput<?>> rejectOutput() {
-        return source.rejects().map(name -> new RejectOutput<>(name, source.badRows(), Json.output()));
+        return source.rejects()
+                .map(name -> new RejectOutput<>(
+                        name, source.badRows(), Json.output(), source.table().maxErrors()));
     }
 
     @Override

@@ -7,12 +7,12 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.type.Type;
 import dev.jangada.common.type.DynamicType;
+import dev.jangada.common.type.ExternalRows;
 import dev.jangada.common.type.WritesRows;
 import dev.jangada.tables.avro.AvroRowWriter;
 import dev.jangada.tables.csv.CsvRowWriter;
 import dev.jangada.tables.json.JsonRowWriter;
 import dev.jangada.tables.model.BlockCodec;
-import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.parquet.ParquetRowWriter;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class TableOutput implements WriteFormat<Object> {
     private final Kind kind;
     private final CsvRowWriter.Style style;
     private final Optional<Codec> codec;
-    private final List<String> partitions;
+    private final Partitioning partitions;
     private final Map<String, Shape.Scalar> decimals;
 
     /** It has the conversions of the job in which this output was created. */
@@ -67,7 +67,7 @@ public final class TableOutput implements WriteFormat<Object> {
             Kind kind,
             CsvRowWriter.Style style,
             Optional<Codec> codec,
-            List<String> partitions,
+            Partitioning partitions,
             Map<String, Shape.Scalar> decimals,
             @Nullable Supplier<RowSurvey.Summary> columns,
             RecordShapes shapes) {
@@ -85,7 +85,7 @@ public final class TableOutput implements WriteFormat<Object> {
                 kind,
                 new CsvRowWriter.Style(separator, false),
                 Optional.empty(),
-                List.of(),
+                Partitioning.NONE,
                 Map.of(),
                 null,
                 new RecordShapes(EngineAccess.describer()));
@@ -100,7 +100,30 @@ public final class TableOutput implements WriteFormat<Object> {
      * @return the changed output
      */
     public TableOutput partitionedBy(String... components) {
-        return new TableOutput(kind, style, codec, List.of(components), decimals, columns, shapes);
+        return with(new Partitioning(List.of(components), partitions.replaced()));
+    }
+
+    /**
+     * Adds or replaces only the partitions that get rows, and leaves the rest of the table as it is. The job replaces
+     * all of them or none. It is refused if its columns do not fit those of the partitions that stay.
+     *
+     * <p>If partitions are named, the job replaces exactly those: a row of another one fails it, and one without rows
+     * is removed. A name may have only the outer levels, and then stands for all partitions below it.
+     *
+     * @param directories none, or directories such as {@code day=2026-03-03} or {@code country=BR/day=2026-03-03}
+     * @return the changed output, which must also be {@linkplain #partitionedBy partitioned}
+     */
+    public TableOutput replacePartitions(String... directories) {
+        return with(new Partitioning(partitions.components(), Optional.of(List.of(directories))));
+    }
+
+    private TableOutput with(Partitioning other) {
+        return new TableOutput(kind, style, codec, other, decimals, columns, shapes);
+    }
+
+    @Override
+    public Optional<List<String>> replacedDirectories(Type<Object> type) {
+        return partitions.replaced(type instanceof DynamicType ? null : shapes.ofRows(type));
     }
 
     /**
@@ -138,7 +161,7 @@ public final class TableOutput implements WriteFormat<Object> {
     public String id() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
                 + (style.isForSpreadsheet() ? " for spreadsheets" : "")
-                + (partitions.isEmpty() ? "" : " by " + partitions)
+                + partitions.id()
                 + (decimals.isEmpty() ? "" : " " + decimals);
     }
 
@@ -186,16 +209,9 @@ public final class TableOutput implements WriteFormat<Object> {
         return shape;
     }
 
-    private int[] partitionFields(Shape.Struct shape) {
-        return partitions.stream()
-                .mapToInt(name -> RecordShapes.scalarField(shape, name, "partitionedBy"))
-                .distinct()
-                .toArray();
-    }
-
     /** Returns the shape of the records without the columns that directories hold. */
     private Shape.Struct fileShape(Shape.Struct shape) {
-        int[] inDirectories = partitionFields(shape);
+        int[] inDirectories = partitions.fields(shape);
         int[] left = IntStream.range(0, shape.fields().size())
                 .filter(i -> IntStream.of(inDirectories).noneMatch(partition -> partition == i))
                 .toArray();
@@ -212,31 +228,12 @@ public final class TableOutput implements WriteFormat<Object> {
 
     @Override
     public Optional<MapFunction<Object, String>> directories(Type<Object> type) {
-        if (partitions.isEmpty()) {
-            return Optional.empty();
-        } else if (type instanceof DynamicType) {
-            List<String> columns = partitions.stream().distinct().toList();
-            return Optional.of(row -> ((Row) row).directories(columns));
-        }
-        Shape.Struct shape = shapes.ofRows(type);
-        int[] fields = partitionFields(shape);
-        List<Shape.Field> named =
-                IntStream.of(fields).mapToObj(shape.fields()::get).toList();
-        return Optional.of(row -> {
-            List<Object> values = IntStream.of(fields)
-                    .mapToObj(index -> shape.get(row, index))
-                    .toList();
-            try {
-                return PartitionPath.withTypes(named, values);
-            } catch (IllegalArgumentException e) {
-                throw new JobDefinitionException(String.valueOf(e.getMessage()), e);
-            }
-        });
+        return partitions.directories(type instanceof DynamicType ? null : shapes.ofRows(type));
     }
 
     @Override
     public WriteFormat<Object> withoutDirectories() {
-        return partitionedBy();
+        return with(Partitioning.NONE);
     }
 
     @Override
@@ -254,7 +251,7 @@ public final class TableOutput implements WriteFormat<Object> {
             return writer;
         }
         TypeRecorder recorder = shape == null
-                ? new TypeRecorder(writer, partitions)
+                ? new TypeRecorder(writer, partitions.components())
                 : new TypeRecorder(writer, stored(shape, Map.of()));
         if (kind == Kind.CSV) {
             recorder.recordedTypes().addCsvLayout(style.separator(), true);
@@ -273,7 +270,7 @@ public final class TableOutput implements WriteFormat<Object> {
                 public void write(Object record) throws IOException {
                     Row row = partitions.isEmpty()
                             ? (Row) record
-                            : ((Row) record).drop(partitions.toArray(String[]::new));
+                            : ((Row) record).drop(partitions.components().toArray(String[]::new));
                     if (row.columns != previous) {
                         previous = row.columns;
                         shape = stored(row.columns.shape, Map.of());
@@ -287,18 +284,40 @@ public final class TableOutput implements WriteFormat<Object> {
                 }
             };
         }
-        RowSurvey.Summary found =
-                Objects.requireNonNull(columns, "only a job can write rows").get();
-        List<Shape.Field> fields = found.fields();
-        if (fields.isEmpty()) {
+        Shape.Struct all = surveyedShape();
+        if (all.fields().isEmpty()) {
             // Other programs refuse a table in which a file has no columns. A file without bytes is not published.
             return record -> {
                 throw new IllegalStateException("an output without columns has a row");
             };
         }
-        Shape.Struct all = new Shape.Struct(
+        return open(part, fileShape(all), partitions.isEmpty() ? surveyed().metadata() : Map.of());
+    }
+
+    private RowSurvey.Summary surveyed() {
+        return Objects.requireNonNull(columns, "only a job can write rows").get();
+    }
+
+    private Shape.Struct surveyedShape() {
+        List<Shape.Field> fields = surveyed().fields();
+        return new Shape.Struct(
                 "Row", fields, Object[]::clone, (row, index) -> RowSurvey.value((Row) row, fields.get(index)));
-        return open(part, fileShape(all), partitions.isEmpty() ? found.metadata() : Map.of());
+    }
+
+    /** Returns the output of the same rows for an external table, which keeps their types in any case. */
+    TargetOutput into(ExternalRows table) {
+        return new TargetOutput(
+                new TableOutput(Kind.PARQUET, style, codec, partitions, decimals, columns, shapes), table);
+    }
+
+    Partitioning partitions() {
+        return partitions;
+    }
+
+    /** Returns all columns of the rows. A decimal need not have a size. */
+    Shape.Struct shapeOf(Type<Object> type) {
+        Shape.Struct given = type instanceof DynamicType ? surveyedShape() : shapes.ofRows(type);
+        return (Shape.Struct) new OutputColumns(Kind.JSON_LINES, decimals, false).stored("", given);
     }
 
     private Writer<Object> open(OutputStream part, Shape.Struct given, Map<String, String> metadata)

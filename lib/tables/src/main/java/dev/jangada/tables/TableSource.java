@@ -21,12 +21,14 @@ import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.ColumnSurvey;
 import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.FilePruner;
 import dev.jangada.tables.model.GoodRowSearch;
 import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.Spellings;
 import dev.jangada.tables.model.TableReader;
+import dev.jangada.tables.model.TextValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +96,8 @@ record TableSource(
                     + ", which selects the files of " + shape.typeName() + ": check the input path");
         }
         List<ListedFile> selected = new ArrayList<>();
-        for (ListedFile file : matching) {
+        for (ListedFile file :
+                matching.stream().filter(FilePruner.of(matching, conditions())).toList()) {
             Map<Integer, Object> constants = PartitionPath.constants(file.name(), shape, options.zone());
             if (options.filters().stream().allMatch(filter -> mayAccept(filter, constants.get(filter.field())))) {
                 format().checkLength(file);
@@ -105,6 +108,31 @@ record TableSource(
         return selected.isEmpty()
                 ? matching.stream().filter(file -> file.length() > 0).limit(1).toList()
                 : selected;
+    }
+
+    /** The constants of an enum have another order than their names. */
+    private List<FilePruner.Condition> conditions() {
+        List<FilePruner.Condition> conditions = new ArrayList<>();
+        for (ColumnFilter filter : options.filters()) {
+            Shape.Field field = shape.fields().get(filter.field());
+            if (field.shape().content() instanceof Shape.Scalar type
+                    && type.constants().isEmpty()) {
+                texts(Shape.Scalar.of(type.kind()), filter)
+                        .ifPresent(texts -> conditions.add(new FilePruner.Condition(
+                                field.column(), Optional.of(type.kind()), filter.relation(), texts)));
+            }
+        }
+        return conditions;
+    }
+
+    private static Optional<List<String>> texts(Shape.Scalar type, ColumnFilter filter) {
+        try {
+            return Optional.of(filter.constants().stream()
+                    .map(each -> TextValues.format(type, each))
+                    .toList());
+        } catch (IllegalArgumentException notText) {
+            return Optional.empty(); // The readers still apply the filter.
+        }
     }
 
     private static boolean mayAccept(ColumnFilter filter, @Nullable Object directoryValue) {

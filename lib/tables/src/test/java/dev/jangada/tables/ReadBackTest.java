@@ -8,6 +8,7 @@ import dev.jangada.testing.LocalRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** An output has a form that other programs read, or the job fails at the write. */
@@ -26,6 +27,22 @@ class ReadBackTest {
                             job -> job.of(List.of(new Note("a\0", 1))).write(output))::run)
                     .hasMessageContainingAll("column 'text'", "NUL");
         }
+    }
+
+    record Dated(long id, long day, @Column("day_id") long other, String text) {}
+
+    record Undated(long id, @Column("day_id") long other, String text) {}
+
+    @Test
+    void aLongFileOfAPartitionHasAllOtherColumns() throws IOException {
+        List<Dated> rows = LongStream.range(0, 600)
+                .mapToObj(i -> new Dated(i, 7, -i, "t" + i))
+                .toList();
+        byte[] file = TableFiles.write(Parquet.output().partitionedBy("day"), Dated.class, rows);
+        assertThat(TableFiles.read(Parquet.of(Undated.class), "t", file))
+                .isEqualTo(rows.stream()
+                        .map(row -> new Undated(row.id(), row.other(), row.text()))
+                        .toList());
     }
 
     @Test

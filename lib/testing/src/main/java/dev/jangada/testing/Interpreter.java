@@ -66,8 +66,9 @@ final class Interpreter {
         return new Outcome(interpreter.written, interpreter.counters, interpreter.outputs);
     }
 
-    /** Writes the outputs that are defined in the body of a loop, or outside all loops. */
+    /** Runs the checks and writes the outputs that are defined in the body of a loop, or outside all loops. */
     private void write(int loop) {
+        program.checksIn(loop).forEach(this::all);
         for (int end : program.sinksIn(loop)) {
             SinkNode ending = program.graph().sinks().get(end);
             OutputWriter output = new OutputWriter(attempt.sink(end), written, outputs);

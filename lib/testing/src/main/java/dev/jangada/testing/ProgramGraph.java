@@ -98,6 +98,13 @@ final class ProgramGraph {
                 .toList();
     }
 
+    /** Returns the checks in a loop's body, or outside all loops for {@link #NO_LOOP}. */
+    List<Node> checksIn(int loop) {
+        return graph.checks().stream()
+                .filter(check -> loopAround(graph.number(check)) == loop)
+                .toList();
+    }
+
     /**
      * Returns the sources of the broadcast variables defined in a loop's body, or outside all loops for
      * {@link #NO_LOOP}.

@@ -29,9 +29,11 @@ import dev.jangada.tables.describe.Caller;
 import dev.jangada.tables.describe.TableOption;
 import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.inspect.JsonView;
+import dev.jangada.tables.model.ReplacedPartitions;
 import dev.jangada.tables.parquet.ParquetPieces;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -84,7 +86,11 @@ public final class Endpoints {
                 }
                 JsonView rows = new JsonView(TableOptions.parse(given).from(Caller.PYTHON), true);
                 yield new ScriptInput<>(
-                        node.flag("blocks") ? new ColumnBlocks(rows) : rows,
+                        node.find("blocks")
+                                .map(name ->
+                                        ColumnBlocks.Content.valueOf(name.text().toUpperCase(Locale.ROOT)))
+                                .<ReadFormat<Utf8>>map(content -> new ColumnBlocks(rows, content))
+                                .orElse(rows),
                         row -> row,
                         Optional.of(rows.options()).filter(each -> node.flag("described")),
                         skips,
@@ -162,15 +168,28 @@ public final class Endpoints {
     static void write(PlanNode node, DataSet<Utf8> records) {
         Optional<String> output = node.find("output").map(JsonValue::text);
         String format = node.get("format").text();
+        Optional<List<String>> replaced = node.find("replaced").map(named -> node.strings("replaced"));
         if (format.equals("text")) {
             output.ifPresentOrElse(records::writeText, records::writeText);
         } else if (format.equals("json")) {
             write(records, JsonLinesOutput.INSTANCE, output);
+        } else if (format.equals("pieces") && node.flag("table")) {
+            TableOutput table =
+                    Parquet.output().partitionedBy(node.strings("partition_by").toArray(String[]::new));
+            write(
+                    records.transform(Parquet.rows().type(), PiecesAsRows::new),
+                    replaced.map(named -> table.replacePartitions(named.toArray(String[]::new)))
+                            .orElse(table),
+                    output);
         } else if (format.equals("pieces")) {
             write(
                     records,
                     new PiecesOutput(
-                            node.get("extension").text(), node.get("empty").text(), node.flag("directories")),
+                            node.get("extension").text(),
+                            node.get("empty").text(),
+                            node.flag("directories"),
+                            replaced.map(
+                                    named -> ReplacedPartitions.spelledAsText(named, node.strings("partition_by")))),
                     output);
         } else {
             TableOutput table = switch (format) {
@@ -188,6 +207,9 @@ public final class Endpoints {
                         size.get(0).text(),
                         Integer.parseInt(size.get(1).text()),
                         Integer.parseInt(size.get(2).text()));
+            }
+            if (replaced.isPresent()) {
+                table = table.replacePartitions(replaced.get().toArray(String[]::new));
             }
             SchemaJson rows = new SchemaJson(node.get("schema").text());
             if (!(rows.type().schema() instanceof Schema.Struct)) {

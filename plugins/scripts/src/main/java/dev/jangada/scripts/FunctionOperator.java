@@ -3,6 +3,7 @@ package dev.jangada.scripts;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.Command;
 import dev.jangada.api.WriteOnceStore;
+import dev.jangada.api.error.RequirementFailedException;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class FunctionOperator implements Operator<Utf8, Utf8> {
     private static final int MAX_BATCH_RECORDS = 1_000;
     private static final int MAX_BATCH_BYTES = 64 << 10;
+
+    /** A record of this size may be a block of rows. Reading on could fail a limit on a row that it never needs. */
+    private static final int MIN_BLOCK_BYTES = MAX_BATCH_RECORDS * Long.BYTES;
 
     /**
      * A process must read past the batches that precede an answer of the store. This bounds the memory that it needs
@@ -123,7 +127,9 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
         }
         Frames.writeInt(record.length(), lengths);
         JsonStrings.append(record, records);
-        if (lengths.length() == MAX_BATCH_RECORDS * Integer.BYTES || records.length() >= MAX_BATCH_BYTES) {
+        if (lengths.length() == MAX_BATCH_RECORDS * Integer.BYTES
+                || records.length() >= MAX_BATCH_BYTES
+                || (call.mayStop() && record.length() >= MIN_BLOCK_BYTES)) {
             sendBatch(process);
         }
     }
@@ -201,7 +207,9 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
     private void end(Map<String, JsonValue> members) {
         PlanNode last = new PlanNode(0, members);
         Optional<String> error = last.find("error").map(JsonValue::text);
-        if (error.isPresent()) {
+        if (error.isPresent() && last.flag("requirement")) {
+            throw new RequirementFailedException(error.get());
+        } else if (error.isPresent()) {
             throw last.flag("permanent")
                     ? CommandException.permanent(error.get())
                     : CommandException.retryable(error.get());

@@ -106,6 +106,7 @@ final class PlanInterpreter {
                         node.id(), new SideInput<>(input(node, 0).records().broadcastList(), all -> all));
             case "write" -> Endpoints.write(node, input(node, 0).records());
             case "save" -> Endpoints.save(job, node, input(node, 0).records());
+            case "require" -> input(node, 0).records().require(node.get("name").text(), failure -> false);
             case "discard" -> input(node, 0).records().discard();
             default -> {
                 Elements result = compute(node);
@@ -145,6 +146,16 @@ final class PlanInterpreter {
                 new Elements.Records(input(node, 0)
                         .records()
                         .sample(Double.parseDouble(node.get("fraction").text()), PlanNode.integer(node.get("seed"))));
+            case "index" ->
+                new Elements.Records(input(node, 0)
+                        .records()
+                        .zipWithIndex()
+                        .map((record, index) -> Frames.pair(record, Utf8.of(index.toString()))));
+            case "pipe" ->
+                new Elements.Records(input(node, 0)
+                        .records()
+                        .pipe(node.strings("words").toArray(String[]::new))
+                        .flatMap(Type.TEXT, (line, out) -> out.emit(Utf8.of(line))));
             case "limit" -> new Elements.Records(input(node, 0).records().limit(PlanNode.integer(node.get("count"))));
             default ->
                 throw new IllegalArgumentException("node " + node.id() + " has the unknown op '" + node.op() + "'");

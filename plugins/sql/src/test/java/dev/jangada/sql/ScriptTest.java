@@ -4,6 +4,7 @@ import static dev.jangada.sql.duck.SqlText.literal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.sql.script.Copy;
 import dev.jangada.sql.script.FileReferences;
 import dev.jangada.sql.script.Script;
 import dev.jangada.testsupport.Slow;
@@ -93,7 +94,7 @@ class ScriptTest {
             CREATE VIEW v AS SELECT getvariable('k'); SET VARIABLE k = 2; FROM v | set it once
             COPY t FROM 'a.csv' | read files with CREATE TABLE
             COPY (FROM t) TO 'a.csv'; FROM t | COPY must be the last statement
-            COPY (FROM t) TO 'a' (FORMAT parquet, APPEND) | cannot have the option append
+            COPY (FROM t) TO 'a' (FORMAT parquet, APPEND) | use REPLACE_PARTITIONS
             SET default_order = 'desc'; FROM t | only the time zone and variables
             CREATE VIEW v AS FROM t | has no result
             SELECT $y | --param y=VALUE
@@ -118,9 +119,17 @@ class ScriptTest {
     }
 
     @Test
-    void copyThatKeepsOtherPartitionsReplacesNothing() {
-        Script script = Script.parse("COPY (FROM t) TO 'o' (PARTITION_BY k, OVERWRITE_OR_IGNORE)", Map.of());
+    void copyReplacesOnlyThePartitionsThatItNamesOrWrites() {
+        assertThat(copy("OVERWRITE_OR_IGNORE").overwrites()).isFalse();
+        assertThat(copy("OVERWRITE_OR_IGNORE").replaced()).contains(List.of());
+        assertThat(copy("REPLACE_PARTITIONS").replaced()).contains(List.of());
+        assertThat(copy("REPLACE_PARTITIONS ('k=1', 'k=2')").replaced()).contains(List.of("k=1", "k=2"));
+        assertThat(copy("OVERWRITE").replaced()).isEmpty();
+    }
 
-        assertThat(script.copy().orElseThrow().overwrites()).isFalse();
+    private static Copy copy(String option) {
+        return Script.parse("COPY (FROM t) TO 'o' (PARTITION_BY k, " + option + ")", Map.of())
+                .copy()
+                .orElseThrow();
     }
 }

@@ -85,7 +85,9 @@ public final class AttemptCodec {
                         outcome.getReduced().getConsumedVersion());
             case CHECKED -> Codecs.CHECKED.decode(outcome.getChecked());
             case DONE ->
-                outcome.hasPublished() ? new AttemptResult.Cleaned(outcome.getPublished()) : new AttemptResult.Done();
+                outcome.hasPublished()
+                        ? new AttemptResult.Cleaned(outcome.getPublished())
+                        : new AttemptResult.Done(counters);
             case RESULT_NOT_SET -> throw new MalformedMessageException("an attempt's outcome has no result");
         };
     }

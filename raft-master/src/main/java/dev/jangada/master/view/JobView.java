@@ -36,6 +36,7 @@ import dev.jangada.protocol.v1.ResumeOutcome;
 import dev.jangada.protocol.v1.StageInfo;
 import dev.jangada.protocol.v1.SuspensionInfo;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -156,20 +157,43 @@ public final class JobView {
         return info.build();
     }
 
-    /** Returns what a client compares before it attaches to a job. */
-    public static FindJobResponse.Builder found(ClusterState state, Job job) {
+    /**
+     * Returns what a client compares before it attaches to a job. If the job was run again, the latest such run that
+     * has not failed stands for it.
+     */
+    public static FindJobResponse.Builder found(ClusterState state, Job first) {
+        Job job = state.jobs().stream()
+                .filter(other -> isRerunOf(other, first)
+                        && (!other.isEnded() || other.state() == JobState.SUCCEEDED)
+                        && !other.state().isStopping())
+                .max(Comparator.comparingLong(other -> other.id().number()))
+                .orElse(first);
         List<String> artifacts = job.spec().artifacts();
         int uploads = JobRequests.workerOptions(BlobCodec.encode(job.spec().workerOptions()))
                 .getUploadArtifacts();
         return FindJobResponse.newBuilder()
                 .setJob(job.id().value())
-                .setFingerprint(job.submittedHash())
+                .setFingerprint(first.submittedHash())
+                .setLastSuccess(job.state() == JobState.SUCCEEDED ? job.id().value() : "")
                 .setInputVersion(inputVersion(job))
                 .setIncarnation(job.incarnation())
                 .setLaterWriter(laterWriter(state, job))
                 .addAllUploads(artifacts.stream()
                         .skip(Math.max(0, (long) artifacts.size() - uploads))
                         .toList());
+    }
+
+    private static boolean isRerunOf(Job other, Job first) {
+        return first.id().value().equals(other.spec().origin().labels().get(JobRequests.RERUN_LABEL))
+                && other.id().number() > first.id().number()
+                && other.spec()
+                        .origin()
+                        .principal()
+                        .equals(first.spec().origin().principal())
+                && other.spec()
+                        .output()
+                        .map(JobSpec.Output::location)
+                        .equals(first.spec().output().map(JobSpec.Output::location));
     }
 
     private static String laterWriter(ClusterState state, Job job) {

@@ -32,8 +32,8 @@ class PortabilityTest {
         POSIX_ATTRIBUTES(
                 "PosixFile|\"(unix|posix):",
                 "Files.getPosixFilePermissions(file)",
-                "DirectoryFingerprint FileStamp FileVersion HadoopFileSystemProvider HostId InputFingerprint"
-                        + " LocalCacheFiles LocalOutputArea LocalPublication PemFiles Platform ShippedFiles"),
+                "Assembly DirectoryFingerprint FileStamp FileVersion HadoopFileSystemProvider HostId InputFingerprint"
+                        + " LocalCacheFiles LocalOutputArea PemFiles Platform ShippedFiles"),
         // A channel that cannot write is synced only for a directory.
         SYNC_OF_A_DIRECTORY(
                 "(?s)\\.open\\(\\s*\\w+(,\\s*(StandardOpenOption\\.)?READ)?\\)\\) \\{\\s*\\w+\\.force\\(",
@@ -47,7 +47,7 @@ class PortabilityTest {
         SHELL_AND_SIGNALS(
                 "\"/bin/\\w*sh\"|\"setsid\"|\"sun\\.misc\\.Signal\"|UnixDomain",
                 "new ProcessBuilder(\"/bin/sh\")",
-                "BrowserLaunch PackedEnvironments ProcessTree SecondSignalHandler"),
+                "BrowserLaunch PackedEnvironments SecondSignalHandler Shell"),
         SYSTEM_LINE_ENDINGS_IN_FILES(
                 "\\.newLine\\(\\)|useDefaultPrettyPrinter|new File(Reader|Writer)\\(", "writer.newLine()", "");
 

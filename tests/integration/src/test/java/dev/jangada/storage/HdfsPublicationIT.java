@@ -8,6 +8,7 @@ import dev.jangada.integration.storage.LossyNameNode;
 import dev.jangada.storage.hadoop.HdfsPaths;
 import dev.jangada.storage.local.LocalPublicationTest;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class HdfsPublicationIT extends LocalPublicationTest {
                     area.publish(manifest);
                 }
                 wasLost = lossy.lose(0);
-                assertThat(Storages.byPath().verify(out))
+                assertThat(new Tables(Storages.byPath()).verify(out))
                         .isEqualTo(new OutputVerification(job.job(), 1, 1, n, List.of()));
             }
             assertThat(n).isGreaterThan(20);

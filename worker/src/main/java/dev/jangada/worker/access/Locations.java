@@ -1,5 +1,6 @@
 package dev.jangada.worker.access;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.routing.Storages;
@@ -20,7 +21,8 @@ final class Locations {
     private Locations() {}
 
     /** Resolves the links of a local path. Returns empty if it is unclear where a location leads. */
-    static Optional<String> resolve(String location) {
+    static Optional<String> resolve(String given) {
+        String location = ExternalTable.isExternal(given) ? ExternalTable.tableOf(given) : given;
         if (!Storages.isLocal(location)) {
             return UNCLEAR_STEP.matcher(location).find()
                     ? Optional.empty()

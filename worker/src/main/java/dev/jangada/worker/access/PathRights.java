@@ -1,6 +1,7 @@
 package dev.jangada.worker.access;
 
 import dev.jangada.common.DataSetNames;
+import dev.jangada.common.ExternalTable;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataSetRef;
@@ -83,6 +84,8 @@ public final class PathRights {
             checkLinks(input);
         }
         checkOutput(request.getOutput());
+        String staging = JobRequests.workerOptions(request).getStaging();
+        require(staging.isEmpty() || isWarehouse(staging) || isGrantedForWriting(staging), "write", staging);
         for (String direct : JobRequests.workerOptions(request).getDirectOutputsList()) {
             require(mayWrite(direct), "write", direct);
         }
@@ -146,6 +149,9 @@ public final class PathRights {
 
     /** A glob needs the whole directory before its first wildcard, or its matches would show what else is there. */
     private boolean mayReadRoot(String input) throws StorageException {
+        if (ExternalTable.isExternal(input)) {
+            return isGrantedForReading(input);
+        }
         String base = GlobPattern.base(input);
         if (STAGING.matcher(input).find()
                 || UPWARD_STEP.matcher(input.substring(base.length())).find()) {
@@ -169,9 +175,10 @@ public final class PathRights {
     /** The worker must not show its identity to any server that a user names. */
     private boolean mayAskForOwner(String resolved) {
         String store = Locations.storeOf(resolved);
-        return store.equals("/")
-                || store.startsWith("s3://")
-                || known().map(Locations::storeOf).anyMatch(store::equals);
+        return !ExternalTable.isExternal(resolved)
+                && (store.equals("/")
+                        || store.startsWith("s3://")
+                        || known().map(Locations::storeOf).anyMatch(store::equals));
     }
 
     private Stream<String> known() {
@@ -295,7 +302,8 @@ public final class PathRights {
 
     private void require(boolean isAllowed, String right, String location) throws StorageException {
         if (!isAllowed) {
-            throw refusal("may not " + right + " " + location, right, GlobPattern.base(location));
+            String named = ExternalTable.isExternal(location) ? ExternalTable.tableOf(location) : location;
+            throw refusal("may not " + right + " " + named, right, GlobPattern.base(named));
         }
     }
 

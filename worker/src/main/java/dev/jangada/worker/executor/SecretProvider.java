@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An executor decorator that adds to each job description the secrets that the job names, and masks them in what the
@@ -78,7 +79,11 @@ public final class SecretProvider implements Executor {
     }
 
     private Step read(JobDescription job) {
-        List<String> names = JobRequests.workerOptions(job.getRequest()).getSecretsList();
+        List<String> names = Stream.concat(
+                        JobRequests.workerOptions(job.getRequest()).getSecretsList().stream(),
+                        JobRequests.passwords(job.getRequest()).stream())
+                .distinct()
+                .toList();
         try {
             Map<String, String> values = directory.read(job.getRequest().getSubmitter(), names, host);
             return new Step(with(job, values), SecretMask.of(values.values()), "");

@@ -5,6 +5,8 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.pipe.StartedProcesses;
+import dev.jangada.planner.GraphPool;
+import dev.jangada.planner.GraphSource;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.OperatorCode;
 import dev.jangada.planner.OperatorCode.Setting;
@@ -17,6 +19,7 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.storage.StorageException;
 import dev.jangada.usercode.CallSiteCache;
 import dev.jangada.usercode.check.CodeChecks;
 import dev.jangada.usercode.hash.JobHashes;
@@ -61,10 +64,11 @@ public final class JobClasses implements Closeable {
     /** The fingerprint of the last graph that the definition built, or 0 before the first. */
     private volatile int fingerprint;
 
-    private volatile @Nullable Definition repeated;
+    private @Nullable Definition repeated;
 
     /** A definition class with its arguments, and what the calls of its {@code define} method have in common. */
-    private record Definition(Class<?> type, JobRequest request, OutputOptions output, CallSiteCache sites) {}
+    private record Definition(
+            Class<?> type, JobRequest request, OutputOptions output, CallSiteCache sites, GraphPool graphs) {}
 
     private volatile @Nullable Hashed hashed;
 
@@ -208,20 +212,28 @@ public final class JobClasses implements Closeable {
         seen.forget(step);
     }
 
-    /** Builds a new job graph. Each attempt gets its own, so user functions need not be thread-safe. */
-    public JobGraph graph(Class<?> definition, JobRequest request) {
-        return graph(definition, request, outputOptions(request));
+    /** Builds a new job graph. */
+    public JobGraph graph(Class<?> definition, JobRequest request, JobOutput output) throws StorageException {
+        return graph(definition, request, outputOptions(request, output));
     }
 
-    /** Like {@link #graph}, but faster from the second call on. It is meant for map and reduce tasks. */
-    public JobGraph graphOfTask(Class<?> type, JobRequest request) {
+    /** Returns the source of an attempt's graphs. No two attempts share one, so functions need not be thread-safe. */
+    public GraphSource graphs(Class<?> type, JobRequest request, JobOutput output, StepSecrets secrets)
+            throws StorageException {
+        Definition known = repeated(type, request, output);
+        return known.graphs()
+                .borrower(() -> known.sites().define(() -> graph(type, request, known.output())), secrets::bind);
+    }
+
+    private synchronized Definition repeated(Class<?> type, JobRequest request, JobOutput output)
+            throws StorageException {
         Definition known = repeated;
         if (known == null || known.type() != type || !known.request().equals(request)) {
-            known = new Definition(type, request, outputOptions(request), new CallSiteCache());
+            known = new Definition(
+                    type, request, outputOptions(request, output), new CallSiteCache(), new GraphPool(type));
             repeated = known;
         }
-        OutputOptions output = known.output();
-        return known.sites().define(() -> graph(type, request, output));
+        return known;
     }
 
     private JobGraph graph(Class<?> definition, JobRequest request, OutputOptions output) {
@@ -245,7 +257,7 @@ public final class JobClasses implements Closeable {
         }
     }
 
-    private static OutputOptions outputOptions(JobRequest request) {
+    private static OutputOptions outputOptions(JobRequest request, JobOutput target) throws StorageException {
         Optional<Codec> codec = switch (JobRequests.workerOptions(request).getCompression()) {
             case GZIP -> Optional.of(Codec.GZIP);
             case ZSTD -> Optional.of(Codec.ZSTD);
@@ -253,7 +265,9 @@ public final class JobClasses implements Closeable {
         };
         OutputTarget output = request.getOutput();
         return new OutputOptions(
-                codec, output.hasResult() ? OptionalLong.of(output.getResult().getLimit()) : OptionalLong.empty());
+                codec,
+                output.hasResult() ? OptionalLong.of(output.getResult().getLimit()) : OptionalLong.empty(),
+                target.externalRows());
     }
 
     @Override

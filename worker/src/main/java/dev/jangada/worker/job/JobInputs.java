@@ -1,5 +1,6 @@
 package dev.jangada.worker.job;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;
@@ -105,6 +106,9 @@ public final class JobInputs {
             String written = output.getDataSet().getTarget().getName();
             return InputFile.versionSum(files.stream()
                             .filter(file -> !UploadedFiles.isUploaded(file.path()))
+                            .filter(file -> JobRequests.isWatched(
+                                    ExternalTable.isExternal(file.displayName()) ? file.displayName() : file.path(),
+                                    output))
                             .toList())
                     + dataSets.entrySet().stream()
                             .filter(dataSet -> !dataSet.getKey().equals(written))
@@ -122,6 +126,15 @@ public final class JobInputs {
 
     public Listing list() throws StorageException {
         return new Listing(files(), dataSets());
+    }
+
+    /** Returns the inputs that can be listed before the output is prepared, which those in a database cannot. */
+    public JobInputs outsideDatabases() {
+        return new JobInputs(
+                patterns.stream()
+                        .filter(input -> !ExternalTable.isInDatabase(input.pattern()))
+                        .toList(),
+                storage);
     }
 
     /** Returns the inputs that name files rather than data sets. */

@@ -1,6 +1,9 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.common.ExternalTable;
+import dev.jangada.common.TableWrite;
+import dev.jangada.common.type.ExternalRows;
 import dev.jangada.common.type.SchemaCodec;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.OutputNesting;
@@ -22,23 +25,73 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.external.ExternalCommit;
+import dev.jangada.storage.external.ExternalProvider;
+import dev.jangada.storage.external.ExternalTarget;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.TableTypes;
 import dev.jangada.storage.upload.UploadedFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Prepares, publishes and aborts a job's output, which is a directory or a named data set. All state is in the storage.
+ * Prepares, publishes and aborts a job's output, which is a directory, some partitions of a table, a named data set or
+ * an external table. All state is in the storage.
  */
 public final class JobOutput {
     private final JobRequest request;
     private final JobIdentity job;
+    private final Function<String, Optional<String>> secrets;
 
-    public JobOutput(JobRequest request, JobIdentity job) {
+    /** Creates the output. It needs {@code secrets} only to prepare, publish or abort a load of a database. */
+    public JobOutput(JobRequest request, JobIdentity job, Function<String, Optional<String>> secrets) {
         this.request = request;
         this.job = job;
+        this.secrets = secrets;
+    }
+
+    private boolean isExternal() {
+        return ExternalTable.isExternal(directory()) && !isRemoval() && !JobLoader.isRuntimeJob(request);
+    }
+
+    private ExternalCommit external() throws StorageException {
+        ExternalTarget.Request asked = new ExternalTarget.Request(
+                ExternalTable.parse(directory()),
+                request.getOutput().getFiles().getOverwrite(),
+                JobRequests.tables(request.getOutput()).stream()
+                        .map(TableWrite::partitions)
+                        .findFirst(),
+                job,
+                JobRequests.workerOptions(request).getStaging(),
+                secrets);
+        return new ExternalCommit(
+                Storages.byPath(), ExternalProvider.of(directory()).target(asked), job);
+    }
+
+    /** Prepares an external table. The job's graph depends on it, so this precedes {@link #prepare}. */
+    public void prepareExternal() throws StorageException {
+        if (isExternal() && !Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)) {
+            external().prepare();
+        }
+    }
+
+    /** Returns how tasks write for an external table, if the output is one. */
+    public Optional<ExternalRows> externalRows() throws StorageException {
+        return isExternal() ? Optional.of(external().rows().orElse(ExternalRows.UNSEEN)) : Optional.empty();
+    }
+
+    /** Returns the directory in which the parts appear, or an empty string. */
+    public String partsDirectory() throws StorageException {
+        return isExternal() ? external().partsDirectory() : directory();
+    }
+
+    /** Returns the access that attempts need. */
+    public Storage.Access attemptAccess() throws StorageException {
+        List<String> reads = isExternal() ? List.of(directory(), external().pinFile()) : List.of();
+        return area().attemptAccess().plus(new Storage.Access(reads, List.of(), List.of()));
     }
 
     private Optional<DataSetAddress> dataSet() {
@@ -56,6 +109,25 @@ public final class JobOutput {
         return new Transaction(dataSet().orElseThrow().open(Storages.byPath()), job);
     }
 
+    private boolean replacesPartitions() {
+        return request.getOutput().getFiles().getTablesCount() > 0;
+    }
+
+    private PartitionOutput partitions() {
+        return new PartitionOutput(directory(), job);
+    }
+
+    /**
+     * Checks that a graph replaces the partitions that the request names. A job that has changed in this would replace
+     * a whole table with some of its partitions.
+     */
+    public void checkTables(JobGraph graph) {
+        if (!graph.replacedTables().equals(JobRequests.tables(request.getOutput()))) {
+            throw new JobDefinitionException(
+                    "the job was submitted with other partitions to replace than its code names: run it as a new job");
+        }
+    }
+
     /** Returns the output's name for messages. */
     String displayName() {
         return JobRequests.describe(request.getOutput());
@@ -65,8 +137,12 @@ public final class JobOutput {
     public OutputArea area() throws StorageException {
         if (!request.hasOutput()) {
             return new NoOutput();
+        } else if (isExternal()) {
+            return external().area();
         } else if (JobLoader.isRuntimeJob(request)) {
             return Storages.byPath().output(directory(), job).withOtherFiles();
+        } else if (replacesPartitions()) {
+            return partitions().area();
         }
         return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(directory(), job);
     }
@@ -83,6 +159,7 @@ public final class JobOutput {
             throw new JobDefinitionException("the job discards its output, so nothing would be written at "
                     + displayName() + ": leave out --output");
         }
+        checkTables(graph);
         Supplier<Schemas> schemas = () -> Schemas.of(graph.outputTypes().orElseThrow());
         if (!Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)) {
             prepare(schemas, inputs, listing);
@@ -97,7 +174,8 @@ public final class JobOutput {
         if (JobLoader.isRuntimeJob(request)) {
             prepareDirectory();
         } else {
-            JobInputs inputs = JobInputs.of(request, PlanCursor.START, storage);
+            prepareExternal();
+            JobInputs inputs = JobInputs.of(request, PlanCursor.START, storage).outsideDatabases();
             prepare(this::submittedSchemas, inputs, inputs.list());
         }
     }
@@ -112,7 +190,9 @@ public final class JobOutput {
 
     private void prepare(Supplier<Schemas> schemas, JobInputs inputs, JobInputs.Listing listing)
             throws StorageException {
-        if (dataSet().isPresent()) {
+        if (isExternal()) {
+            return;
+        } else if (dataSet().isPresent()) {
             OutputNesting.check(dataSet().get(), job.principal(), Storages.byPath());
         } else if (request.hasOutput()) {
             OutputNesting.check(directory(), job.principal(), Storages.byPath());
@@ -128,9 +208,16 @@ public final class JobOutput {
         if (dataSet().isPresent()) {
             transaction().checkDisjoint(places, files);
             transaction().prepare(mode(dataSet().get(), listing), schemas.get());
+        } else if (replacesPartitions()) {
+            boolean readsTable = Storages.overlap(places, files, directory());
+            partitions().prepare(JobRequests.tables(request.getOutput()), inputs, listing.files(), readsTable);
         } else if (request.hasOutput()) {
-            inputs.storage().checkDisjoint(places, files, directory());
-            prepareArea(request.getOutput().getFiles().getOverwrite());
+            try {
+                inputs.storage().checkDisjoint(places, files, directory());
+                prepareArea(request.getOutput().getFiles().getOverwrite());
+            } catch (StorageException e) {
+                throw partitions().withAdvice(e, request.getOutput().getFiles().getOverwrite());
+            }
         }
     }
 
@@ -139,6 +226,7 @@ public final class JobOutput {
      * order, so only a job that a recovery has brought back can find that.
      */
     private void prepareArea(boolean overwrite) throws StorageException {
+        partitions().settle(overwrite);
         Optional<String> newer = overwrite ? publisher().flatMap(this::refusalIfLater) : Optional.empty();
         if (newer.isPresent()) {
             throw StorageException.permanent(newer.get());
@@ -164,7 +252,8 @@ public final class JobOutput {
      */
     public Optional<String> whyFinished() {
         try {
-            Optional<JobIdentity> publisher = request.getOutput().hasFiles() ? publisher() : Optional.empty();
+            Optional<JobIdentity> publisher =
+                    request.getOutput().hasFiles() && !replacesPartitions() ? publisher() : Optional.empty();
             return publisher.filter(job::equals).isPresent()
                     ? Optional.of("The output " + displayName()
                             + " names this job, so it may have been published before the masters"
@@ -192,14 +281,25 @@ public final class JobOutput {
         return mode == WriteMode.REPLACE ? Transaction.Mode.REPLACE : Transaction.Mode.CREATE;
     }
 
-    public void publish(List<PartSummary> winners) throws StorageException {
+    /** Publishes the output, and returns the counters that say what has happened to its partitions. */
+    public Map<String, Long> publish(List<PartSummary> winners) throws StorageException {
         String definition = JobRequests.describe(request.getProgram());
         if (dataSet().isPresent()) {
             transaction().publish(new Manifest(job, definition, winners));
-        } else {
-            OutputArea area = area();
-            area.publish(new Manifest(job, definition, winners, TableTypes.collect(area, winners)));
+            return Map.of();
+        } else if (isExternal()) {
+            return external().publish(new Manifest(job, definition, winners));
         }
+        OutputArea area = area();
+        Manifest manifest = new Manifest(job, definition, winners, TableTypes.collect(area, winners));
+        if (replacesPartitions()) {
+            return partitions().publish(manifest);
+        } else if (request.getOutput().hasFiles() && !JobLoader.isRuntimeJob(request)) {
+            return partitions()
+                    .publishWhole(area, manifest, request.getOutput().getFiles().getOverwrite());
+        }
+        area.publish(manifest);
+        return Map.of();
     }
 
     /** Returns whether the job only removes its output and runs no program. */
@@ -215,6 +315,9 @@ public final class JobOutput {
         }
         if (dataSet().isPresent()) {
             transaction().prepareRemoval();
+            return;
+        }
+        if (partitions().prepareRemoval()) {
             return;
         }
         List<Ancestor> ancestors = Storages.byPath().ancestors(directory());
@@ -235,14 +338,19 @@ public final class JobOutput {
      * Removes the output or data set.
      *
      * @param isRetry whether an earlier attempt may have finished the removal
+     * @return the counters that say which partitions of a table it has dropped
      */
-    public void remove(boolean isRetry) throws StorageException {
-        boolean wasPrepared = dataSet().isPresent() ? transaction().remove() : area().remove();
+    public Map<String, Long> remove(boolean isRetry) throws StorageException {
+        Optional<Map<String, Long>> dropped =
+                dataSet().isPresent() ? Optional.empty() : partitions().remove();
+        boolean wasPrepared =
+                dropped.isPresent() || (dataSet().isPresent() ? transaction().remove() : area().remove());
         if (!wasPrepared && !isRetry) {
             throw StorageException.permanent("Cannot remove " + displayName()
                     + ": this worker does not see the same files as the worker that planned the removal;"
                     + " the path must be on storage that all workers share.");
         }
+        return dropped.orElse(Map.of());
     }
 
     /**
@@ -251,7 +359,17 @@ public final class JobOutput {
      * output either.
      */
     public Optional<Boolean> abort() throws StorageException {
+        if (isExternal()) {
+            return external().abort();
+        } else if (replacesPartitions()) {
+            return Optional.of(partitions().abort());
+        }
         boolean isPublished = dataSet().isPresent() ? transaction().abort() : area().abort();
+        Optional<Boolean> ofPartition =
+                isRemoval() && dataSet().isEmpty() ? partitions().abortRemoval() : Optional.empty();
+        if (ofPartition.isPresent()) {
+            return ofPartition;
+        }
         if (!isRemoval()) {
             return Optional.of(isPublished);
         }

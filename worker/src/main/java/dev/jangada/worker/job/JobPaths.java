@@ -22,14 +22,15 @@ public final class JobPaths {
     private volatile boolean isOutputChecked;
     private volatile boolean areInputsChecked;
 
-    JobPaths(JobRequest request, ArtifactPaths artifacts) {
+    JobPaths(JobRuntime job, JobRequest request, ArtifactPaths artifacts) {
         UploadedFiles.Artifacts upload = () -> {
             List<Path> all = artifacts.paths(request.getArtifactsList());
             return all.subList(all.size() - InputUpload.ARTIFACTS, all.size());
         };
-        this.storage = JobRequests.workerOptions(request).getUploadArtifacts() == InputUpload.ARTIFACTS
+        Storage files = JobRequests.workerOptions(request).getUploadArtifacts() == InputUpload.ARTIFACTS
                 ? new UploadedFiles(upload, Storages.byPath())
                 : Storages.byPath();
+        this.storage = new ExportedRows(job, files);
     }
 
     /** Returns how many of a job's artifacts are jars. Its shipped files follow, and then its uploaded inputs. */

@@ -90,7 +90,7 @@ public final class JobRuntime implements Closeable {
         this.outputs = new MapOutputTable(job);
         this.classes = classes;
         this.secrets = new StepSecrets(description.getSecrets());
-        this.paths = new JobPaths(description.getRequest(), shared.artifacts());
+        this.paths = new JobPaths(this, description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
         this.local =
                 new LocalSegments(context.hostId(), description.getClusterId(), context.worker(), context.directory());
@@ -105,7 +105,7 @@ public final class JobRuntime implements Closeable {
             stepPlan = StepPlan.decode(newer.getPlan().getShared());
         }
         if (newer.getVersion() != description.getVersion()) {
-            paths = new JobPaths(newer.getRequest(), shared.artifacts());
+            paths = new JobPaths(this, newer.getRequest(), shared.artifacts());
             idleCommands.close(); // They have the files from before the resume.
             idleCommands = spares.newStep();
         }
@@ -335,7 +335,7 @@ public final class JobRuntime implements Closeable {
 
     /** Returns the job's output. */
     public JobOutput output() {
-        return new JobOutput(request(), identity());
+        return new JobOutput(request(), identity(), secrets::value);
     }
 
     /** Returns the id of the submitted job, given the description of any of its steps. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.job;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.engine.source.StagePlanner;
 import dev.jangada.planner.JobGraph;
@@ -67,7 +68,9 @@ public final class ListedFiles {
         if (!graph.stagedOperators().isEmpty()) {
             for (InputPattern input : inputs.ofFiles()) {
                 Optional<InputPattern> skipped = StagePlanner.skippedMatches(input);
-                if (skipped.isPresent() && !byInput.containsKey(new Key(skipped.get()))) {
+                if (skipped.isPresent()
+                        && !ExternalTable.isExternal(input.pattern())
+                        && !byInput.containsKey(new Key(skipped.get()))) {
                     byInput.put(new Key(skipped.get()), listIfAny(skipped.get(), inputs.storage()));
                 }
             }
@@ -141,7 +144,9 @@ public final class ListedFiles {
         Map<InputPattern, String> changes = new LinkedHashMap<>();
         ListedFiles current = new ListedFiles(new LinkedHashMap<>());
         for (InputPattern input : inputs) {
-            current.byInput.computeIfAbsent(new Key(input), key -> hints(input, storage));
+            current.byInput.computeIfAbsent(
+                    new Key(input),
+                    key -> ExternalTable.isInDatabase(input.pattern()) ? of(input) : hints(input, storage));
             Map<String, InputFile> found = current.byPath(input);
             List<InputFile> doubtful = of(input).stream()
                     .filter(file -> !found.containsKey(file.path()) || !isSame(file, found.get(file.path())))

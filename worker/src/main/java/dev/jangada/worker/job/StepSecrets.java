@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The secrets that the worker has passed to an executor for one step. Immutable. */
@@ -41,6 +42,10 @@ public final class StepSecrets {
 
     public SecretMask mask() {
         return mask;
+    }
+
+    Optional<String> value(String name) {
+        return Optional.ofNullable(secrets.getValuesMap().get(name));
     }
 
     /** Gives the secrets of a new graph their values, and returns the graph. */

@@ -14,6 +14,7 @@ import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.StartedProcesses;
+import dev.jangada.planner.GraphSource;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.AttemptReads;
@@ -39,7 +40,6 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.job.AttemptCommands;
-import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.job.JobLoader;
@@ -70,7 +70,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +184,9 @@ public final class AttemptRunner {
         if (attempt.getStage() == TaskStage.CHECK
                 || (attempt.getStage() == TaskStage.PLAN && !job.description().hasStep())) {
             secrets.checkPaths(job.request()); // These two list the inputs.
+            if (preparation == null) {
+                job.output().prepareExternal();
+            }
         }
         if (preparation != null) {
             preparation.run(job);
@@ -197,10 +199,12 @@ public final class AttemptRunner {
         return switch (attempt.getStage()) {
             case PLAN, MAP, REDUCE -> {
                 job.paths().checkOutput(job);
-                yield runStep(graphs());
+                yield runStep(job.classes().graphs(definition(), job.request(), job.output(), secrets));
             }
             case PUBLISH -> publish(part -> true);
-            case CHECK -> new CheckAttempt(job, assignment, control).run(graphs().get());
+            case CHECK ->
+                new CheckAttempt(job, assignment, control)
+                        .run(secrets.bind(job.classes().graph(definition(), job.request(), job.output())));
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("no known stage: " + attempt);
@@ -237,8 +241,15 @@ public final class AttemptRunner {
         }
     }
 
-    private AttemptOutcome runStep(Supplier<JobGraph> graphs) throws TaskException, IOException, InterruptedException {
+    private AttemptOutcome runStep(GraphSource graphs) throws TaskException, IOException, InterruptedException {
         JobGraph graph = graphs.get();
+        AttemptOutcome outcome = runStep(graph, graphs);
+        graphs.giveBack(graph);
+        return outcome;
+    }
+
+    private AttemptOutcome runStep(JobGraph graph, GraphSource graphs)
+            throws TaskException, IOException, InterruptedException {
         control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
@@ -270,8 +281,7 @@ public final class AttemptRunner {
         }
     }
 
-    private AttemptOutcome runStep(
-            JobGraph graph, Supplier<JobGraph> graphs, JobListing listing, TaskEnvironment environment)
+    private AttemptOutcome runStep(JobGraph graph, GraphSource graphs, JobListing listing, TaskEnvironment environment)
             throws TaskException, IOException {
         // A script names its entries after its code and their content, so they stay valid when its job starts again.
         BroadcastReader shared =
@@ -316,17 +326,11 @@ public final class AttemptRunner {
         }
     }
 
-    /**
-     * Loads the job's classes, and returns a supplier of its graph. Sets the context class loader, through which user
-     * code finds its classes and services.
-     */
-    private Supplier<JobGraph> graphs() throws IOException {
-        JobClasses classes = job.classes();
-        Class<?> definition = classes.definition(job.description(), attempt);
+    /** Loads the job's class. Sets the context class loader, through which user code finds its classes and services. */
+    private Class<?> definition() throws IOException {
+        Class<?> definition = job.classes().definition(job.description(), attempt);
         Thread.currentThread().setContextClassLoader(definition.getClassLoader());
-        return attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE
-                ? () -> secrets.bind(classes.graphOfTask(definition, job.request()))
-                : () -> secrets.bind(classes.graph(definition, job.request()));
+        return definition;
     }
 
     private AttemptOutcome publish(Predicate<Part> hasFiles) throws IOException {
@@ -344,7 +348,9 @@ public final class AttemptRunner {
                     part.getCrc32C()));
         }
         try {
-            job.output().publish(parts);
+            return done().toBuilder()
+                    .putAllCounters(job.output().publish(parts))
+                    .build();
         } catch (StorageException e) {
             // Check only after a failure, because the staging directory is also gone if an earlier attempt has
             // published it.
@@ -353,13 +359,13 @@ public final class AttemptRunner {
             }
             throw e;
         }
-        return done();
     }
 
     private AttemptOutcome remove() throws IOException {
         if (attempt.getStage() == TaskStage.PUBLISH) {
-            job.output().remove(attempt.getNumber() > 0);
-            return done();
+            return done().toBuilder()
+                    .putAllCounters(job.output().remove(attempt.getNumber() > 0))
+                    .build();
         }
         job.output().prepareRemoval();
         return AttemptOutcome.newBuilder()
@@ -406,7 +412,8 @@ public final class AttemptRunner {
         }
         FailureClassifier.FailureCause failureCause = FailureClassifier.classify(thrown, job.context(), maySkip());
         boolean isWrapper = thrown instanceof UserCodeException || thrown instanceof JobDefinitionException;
-        Throwable reported = isWrapper && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable reported = FailureClassifier.requirement(thrown)
+                .orElse(isWrapper && thrown.getCause() != null ? thrown.getCause() : thrown);
         if (failureCause.kind() != FailureKind.PERMANENT && !(thrown.getCause() instanceof CommandException)) {
             byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);
             log.write(trace, 0, trace.length);

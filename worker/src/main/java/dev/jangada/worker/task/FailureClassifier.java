@@ -1,6 +1,7 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.error.RequirementFailedException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.internal.Checks;
 import dev.jangada.common.Causes;
@@ -18,6 +19,7 @@ import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.UnsharedPathException;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,14 @@ final class FailureClassifier {
         String newerJava = JobLoader.newerJava(thrown);
         if (newerJava != null) {
             return new FailureCause(FailureKind.PERMANENT, newerJava);
+        }
+        Optional<Throwable> requirement = requirement(thrown);
+        if (requirement.isPresent()) {
+            String where =
+                    thrown instanceof UserCodeException user && user.where().startsWith("file ")
+                            ? " (" + user.where() + ")"
+                            : "";
+            return new FailureCause(FailureKind.PERMANENT, message(requirement.get()) + where);
         }
         if (thrown instanceof JobDefinitionException) {
             return new FailureCause(FailureKind.PERMANENT, message(thrown) + advice(thrown));
@@ -93,6 +103,13 @@ final class FailureClassifier {
         }
         return new FailureCause(
                 FailureKind.ENVIRONMENT, "internal error in the worker: " + Throwables.describe(thrown));
+    }
+
+    /** Returns the failed check in a chain of causes. */
+    static Optional<Throwable> requirement(Throwable thrown) {
+        return Causes.of(thrown)
+                .filter(RequirementFailedException.class::isInstance)
+                .findFirst();
     }
 
     private static String advice(Throwable thrown) {

@@ -380,7 +380,7 @@ class PlanAttemptTest {
     }
 
     /** Records the plan chunks. */
-    private record ChunkListener(List<PlanChunk> chunks) implements AttemptListener {
+    record ChunkListener(List<PlanChunk> chunks) implements AttemptListener {
         @Override
         public void accept(ExecutorEvent event) {
             if (event.hasPlanned()) {

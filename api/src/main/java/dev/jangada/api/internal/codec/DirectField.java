@@ -47,6 +47,25 @@ public enum DirectField {
                 .findStatic(DirectField.class, "read" + suffix, MethodType.methodType(type, FieldReader.class));
     }
 
+    /** Appends a component of this kind that is in a vector. */
+    void write(ColumnVectors vectors, int column, int row, ByteSink out) {
+        if (this == LONG || this == INT) {
+            writeLong(vectors.getLong(column, row), out);
+        } else if (this == DOUBLE) {
+            writeDouble(vectors.getDouble(column, row), out);
+        } else if (this == DOUBLE_KEY) {
+            writeDoubleKey(vectors.getDouble(column, row), out);
+        } else {
+            int start = out.length() + 1;
+            out.write(FieldCodec.PRESENT);
+            if (!vectors.writeText(column, row, out)) {
+                out.bytes()[start - 1] = FieldCodec.ABSENT;
+            } else if (this == STRING) {
+                EscapedBytes.escape(out, start);
+            }
+        }
+    }
+
     static void writeLong(long value, ByteSink out) {
         OrderedNumbers.writeLong(value, out);
     }

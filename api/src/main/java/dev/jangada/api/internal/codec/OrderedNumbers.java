@@ -26,8 +26,13 @@ public final class OrderedNumbers {
      * flipped.
      */
     public static void writeDouble(double value, ByteSink out) {
+        writeLong(asLong(value), out);
+    }
+
+    /** Returns the {@code long} that has the encoding of a {@code double}, and thus its place in the order. */
+    public static long asLong(double value) {
         long bits = Double.doubleToLongBits(value);
-        out.writeLong(bits ^ ((bits >> 63) | Long.MIN_VALUE));
+        return bits ^ ((bits >> 63) >>> 1);
     }
 
     /** Reads a number that {@link #writeDouble} has written. */

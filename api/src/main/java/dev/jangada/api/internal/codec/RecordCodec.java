@@ -102,6 +102,10 @@ public final class RecordCodec implements FieldCodec {
                 .collect(Collectors.joining(", ", typeName + "(", ")"));
     }
 
+    List<RecordField> fields() {
+        return fields;
+    }
+
     /** An operation whose code is generated once it is used often. */
     private final class Operation {
         private final Supplier<GeneratedCode> generator;

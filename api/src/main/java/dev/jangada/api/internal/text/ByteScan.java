@@ -83,6 +83,16 @@ public final class ByteScan {
         return count + Long.bitCount(matches(word(bytes, at), target) & ~(-1L << (Byte.SIZE * (to - at))));
     }
 
+    /** Returns whether a number of bytes are all ASCII characters. */
+    public static boolean isAscii(byte[] bytes, int from, int length) {
+        long all = 0;
+        int done = 0;
+        for (; done < length - (Long.BYTES - 1); done += Long.BYTES) {
+            all |= (long) LONG.get(bytes, from + done);
+        }
+        return ((all | (word(bytes, from + done) & ~(-1L << (Byte.SIZE * (length - done))))) & ~LOW_BITS) == 0;
+    }
+
     /** Tests eight bytes, and sets the high bit of each one that equals the target. */
     private static long matches(long word, byte target) {
         long difference = word ^ ((target & 0xff) * EACH);

@@ -98,8 +98,21 @@ final class CompileHints {
             new Hint(List.of(missingMethod("unionAll|unionByName|concat")), "Use union(other)."),
             new Hint(List.of(missingMethod("dropDuplicates")), "Use distinct(), or keyBy(key).first().values()."),
             new Hint(
-                    List.of(missingMethod("mapPartitions\\w*")),
-                    "Use transform(type, factory), whose operator lives as long as a task."),
+                    List.of(missingMethod("mapPartitions\\w+|foreachPartition")),
+                    "Use mapPartitions(records -> ...), which is called once for each task."),
+            new Hint(
+                    List.of(
+                            missingMethod("partitionBy", RECORDS),
+                            missingMethod("partition\\w*|mode|append|overwrite\\w*|replace\\w*", "TableOutput"),
+                            missingMethod("insertInto")),
+                    "write(Parquet.output().partitionedBy(\"day\")) writes a directory for each day. Add"
+                            + " replacePartitions() to keep the other days of an existing table."),
+            new Hint(
+                    List.of(missingMethod("expect|check|validate|ensure|assert\\w*", RECORDS_OR_PAIRS)),
+                    "Use require(name, condition) on records, such as those of count() or aggregate."),
+            new Hint(
+                    List.of(missingMethod("args|param\\w*|getArg\\w*|argument|getConf\\w*", "JobBuilder")),
+                    "job.arg(name) and job.arg(name, default) return the value of --arg NAME=VALUE."),
             new Hint(
                     List.of(missingMethod("textFile|readLines|parallelize|broadcast|\\w*[aA]ccumulator")),
                     "Use job.readText(), job.of(list), broadcastList() or broadcastMap() of a data set, and "

@@ -2,6 +2,7 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.common.ExternalTable;
 import dev.jangada.data.Version;
 import dev.jangada.data.VersionLog;
 import dev.jangada.data.Warehouse;
@@ -10,9 +11,12 @@ import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.storage.upload.InputUpload;
 import dev.jangada.storage.upload.UploadedFiles;
 import java.util.List;
@@ -31,7 +35,7 @@ final class EarlierResult {
 
     private final MasterClient masters;
 
-    /** A job that has succeeded. */
+    /** The job of the token. */
     private final JobInfo job;
 
     /** What the masters know of that job's inputs. */
@@ -53,17 +57,51 @@ final class EarlierResult {
      * @throws RefusedException if its result is stale; the exception is retryable if nobody can tell at the moment
      */
     JobInfo requireCurrent() {
-        if (job.getProgram().hasRemoval()) {
-            return job;
+        Optional<String> problem = staleness();
+        if (problem.isPresent()) {
+            throw stale(problem.get(), null);
         }
+        return job;
+    }
+
+    /** Returns why the job's success no longer counts, as a clause, or empty if it does. */
+    Optional<String> staleness() {
+        if (job.getProgram().hasRemoval()) {
+            return Optional.empty();
+        }
+        return checking(this::lossOfOutput)
+                .map(loss -> "its output " + JobRequests.describe(job.getOutput()) + " " + loss)
+                .or(() -> Optional.of("its inputs have changed since it read them")
+                        .filter(any -> haveInputsChanged()));
+    }
+
+    boolean haveInputsChanged() {
+        return checking(() -> haveSharedInputsChanged() || (uploadsInputs && haveUploadsChanged()));
+    }
+
+    /** Lets a new job replace the output, if that is still this job's. */
+    void allowReplacing(JobRequest.Builder next) {
+        OutputTarget output = next.getOutput();
+        if (!JobRequests.location(output).equals(JobRequests.location(job.getOutput()))
+                || !JobRequests.tables(job.getOutput()).isEmpty()
+                || ExternalTable.isExternal(JobRequests.location(output))
+                || checking(this::lossOfOutput).isPresent()) {
+            return;
+        } else if (output.hasFiles()) {
+            next.getOutputBuilder().getFilesBuilder().setOverwrite(true);
+        } else if (output.getDataSet().getMode() == WriteMode.CREATE) {
+            next.getOutputBuilder().getDataSetBuilder().setMode(WriteMode.REPLACE);
+        }
+    }
+
+    /** A question to the storages. */
+    private interface Question<T> {
+        T ask() throws StorageException;
+    }
+
+    private <T> T checking(Question<T> question) {
         try {
-            Optional<String> loss = lossOfOutput();
-            if (loss.isPresent()) {
-                throw stale("its output " + JobRequests.describe(job.getOutput()) + " " + loss.get(), null);
-            } else if (haveSharedInputsChanged() || (uploadsInputs && haveUploadsChanged())) {
-                throw stale("its inputs have changed since it read them", null);
-            }
-            return job;
+            return question.ask();
         } catch (StorageException e) {
             if (!e.retryable()) {
                 throw stale("its inputs and output cannot be checked (" + e.getMessage() + ")", e);
@@ -80,8 +118,8 @@ final class EarlierResult {
         return new RefusedException(
                 RefusedException.Reason.TOKEN_CONFLICT,
                 job.getId() + " has this token and has succeeded, but " + problem
-                        + ". A token runs its job only once: use a new token to compute the output again. To accept the"
-                        + " earlier run, add --accept-stale, or call Job.acceptStale() in Java",
+                        + ". To run it again whenever that is so, add --rerun-stale, or use a new token. To accept the"
+                        + " earlier run, add --accept-stale. Java has Job.rerunStale() and Job.acceptStale()",
                 cause);
     }
 
@@ -94,14 +132,20 @@ final class EarlierResult {
             return versions.latest().exists() ? versions.replacerOf(own).map(this::replacedBy) : Optional.of(REMOVED);
         } else if (!output.hasFiles()) {
             return Optional.empty(); // Returned records are missed when the client reads them.
+        } else if (ExternalTable.isExternal(JobRequests.location(output))) {
+            return Optional.empty(); // Such a table moves on, and a commit is never repeated.
         }
-        String path = JobRequests.location(output);
+        String path = JobRequests.tables(output).isEmpty()
+                ? JobRequests.location(output)
+                : Tables.pathOfChange(JobRequests.location(output), own);
         if (PathComparison.publisherHere(path).equals(own)) {
             return Optional.empty();
         }
         List<String> publishers =
                 answers(survey().publisher(path)).filter(tag -> !tag.isEmpty()).toList();
-        return publishers.contains(own)
+        // A table moves on. To run the job again would undo a later correction or removal of its partitions.
+        boolean isSuperseded = !JobRequests.tables(output).isEmpty() && !publishers.isEmpty();
+        return publishers.contains(own) || isSuperseded
                 ? Optional.empty()
                 : Optional.of(publishers.isEmpty() ? REMOVED : replacedBy(publishers.get(0)));
     }
@@ -130,6 +174,7 @@ final class EarlierResult {
         List<String> patterns = job.getInputsList().stream()
                 .filter(input -> input.hasPath() && !UploadedFiles.isUploaded(input.getPath()))
                 .map(InputPath::getPath)
+                .filter(path -> JobRequests.isWatched(path, job.getOutput()))
                 .toList();
         List<OptionalLong> here =
                 patterns.stream().map(PathComparison::versionHere).toList();

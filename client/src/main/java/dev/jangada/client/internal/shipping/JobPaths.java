@@ -2,6 +2,8 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.common.DataSetNames;
+import dev.jangada.common.ExternalTable;
+import dev.jangada.common.TableWrite;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.JobGraph;
@@ -88,11 +90,16 @@ final class JobPaths {
         refuseIf(
                 !graph.writes() && given.isPresent(),
                 "discards its output, so nothing would be written: remove --output");
+        if (given.filter(ExternalTable::isExternal).isPresent()) {
+            addExternal(request, absolute(given.orElseThrow()));
+            return;
+        }
         boolean isDataSet = given.filter(location -> location.startsWith(DataSetNames.PREFIX))
                 .isPresent();
         refuseIf(
                 job.appends() && !isDataSet,
-                "can append only to a named data set: use --output data:NAME, or remove --append");
+                "can append only to a named data set, or to a table of Iceberg or PostgreSQL: use --output data:NAME, or remove --append. "
+                        + TableWrite.ADVICE);
         refuseIf(
                 job.appends() && job.overwrites(),
                 "cannot both append to its output and replace it: remove --append or --overwrite");
@@ -106,8 +113,25 @@ final class JobPaths {
                     .setResult(ResultOutput.newBuilder()
                             .setPath(absolute(given.orElseThrow()))
                             .setLimit(resultLimit.getAsLong())));
+        } else if (!graph.replacedTables().isEmpty()) { // The flag --overwrite must not drop the other partitions.
+            request.setOutput(JobRequests.partitions(absolute(given.orElseThrow()), graph.replacedTables()));
         } else {
             given.ifPresent(path -> request.setOutput(JobRequests.files(absolute(path), job.overwrites())));
+        }
+    }
+
+    private void addExternal(JobRequest.Builder request, String given) {
+        String location = job.appends() ? ExternalTable.appending(given) : given;
+        boolean replacesPartitions = !graph.replacedTables().isEmpty();
+        refuseIf(
+                ExternalTable.parse(location).appends() && (job.overwrites() || replacesPartitions),
+                "cannot both append to its table and replace rows of it: choose one");
+        request.setOutput(
+                replacesPartitions
+                        ? JobRequests.partitions(location, graph.replacedTables())
+                        : JobRequests.files(location, job.overwrites()));
+        if (ExternalTable.isInDatabase(location)) {
+            JobRequests.changeWorkerOptions(request, options -> options.setStaging(warehouse()));
         }
     }
 

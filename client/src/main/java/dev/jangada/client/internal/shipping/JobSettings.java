@@ -67,7 +67,7 @@ public final class JobSettings implements Job, Cloneable {
     private Duration deadline = Duration.ZERO; // Zero if there is none.
     private int skippableRecords;
     private @Nullable String token;
-    private boolean acceptsStale;
+    private Token.OnStale onStale = Token.OnStale.REFUSE;
     private @Nullable Codec compression;
     private boolean profiles;
     private String cache = "";
@@ -351,7 +351,12 @@ public final class JobSettings implements Job, Cloneable {
 
     @Override
     public JobSettings acceptStale() {
-        return with(job -> job.acceptsStale = true);
+        return with(job -> job.onStale = Token.OnStale.ACCEPT);
+    }
+
+    @Override
+    public JobSettings rerunStale() {
+        return with(job -> job.onStale = Token.OnStale.RERUN);
     }
 
     private static <T> List<T> append(List<T> list, T item) {
@@ -459,8 +464,8 @@ public final class JobSettings implements Job, Cloneable {
         return Optional.ofNullable(token);
     }
 
-    public boolean acceptsStale() {
-        return acceptsStale;
+    public Token.OnStale onStale() {
+        return onStale;
     }
 
     WorkerOptions workerOptions() {

@@ -9,8 +9,10 @@ import dev.jangada.client.internal.classpath.ClassDirectoryJar;
 import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.common.Checksums;
 import dev.jangada.common.DataSetNames;
+import dev.jangada.common.ExternalTable;
 import dev.jangada.common.ShellWords;
 import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.ExternalRows;
 import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
@@ -205,7 +207,10 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
             boolean embedded,
             OptionalLong resultLimit,
             Consumer<Class<?>> onLoad) {
-        OutputOptions output = new OutputOptions(job.compression(), resultLimit);
+        OutputOptions output = new OutputOptions(
+                job.compression(),
+                resultLimit,
+                job.outputPath().filter(ExternalTable::isExternal).map(any -> ExternalRows.UNSEEN));
         Function<Class<?>, PhysicalStep> planner = definition -> {
             onLoad.accept(definition);
             if (job.builtInName().isEmpty()) {

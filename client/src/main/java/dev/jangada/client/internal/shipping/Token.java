@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,14 +26,24 @@ import java.util.function.Supplier;
  * @param text the user's token, or a random one
  * @param isGiven whether the user chose the token, so that it may have been used before and may be used again
  * @param retriesFailed whether a failed job of the token is run again, and a held one is resumed
- * @param acceptsStale whether a job's success counts even if its inputs have changed or its output is gone or replaced
+ * @param onStale what happens if the inputs of the token's job have changed, or its output is gone or replaced
  */
-public record Token(String text, boolean isGiven, boolean retriesFailed, boolean acceptsStale) {
+public record Token(String text, boolean isGiven, boolean retriesFailed, OnStale onStale) {
+
+    /** What a submission does about a stale result. */
+    public enum OnStale {
+        /** It is refused. */
+        REFUSE,
+        /** It reports the earlier success. */
+        ACCEPT,
+        /** It submits a new job, which may replace the output of the token's earlier one. */
+        RERUN
+    }
 
     /** Returns the user's token, or else a random one. */
-    public static Token of(Optional<String> given, boolean retriesFailed, boolean acceptsStale) {
+    public static Token of(Optional<String> given, boolean retriesFailed, OnStale onStale) {
         return new Token(
-                given.orElseGet(() -> UUID.randomUUID().toString()), given.isPresent(), retriesFailed, acceptsStale);
+                given.orElseGet(() -> UUID.randomUUID().toString()), given.isPresent(), retriesFailed, onStale);
     }
 
     /**
@@ -45,13 +55,14 @@ public record Token(String text, boolean isGiven, boolean retriesFailed, boolean
      */
     public String submit(
             MasterClient masters, long fingerprint, Supplier<JobSubmission> prepare, Consumer<String> notices) {
-        return attachOr(masters, fingerprint, true, notices, retry -> {
+        return attachOr(masters, fingerprint, true, notices, found -> {
             JobSubmission ready = prepare.get();
-            return masters.submit(
-                    text,
-                    retry,
-                    ready.request().toBuilder().setFingerprint(fingerprint).build(),
-                    ready.artifacts());
+            JobRequest.Builder request = ready.request().toBuilder().setFingerprint(fingerprint);
+            if (onStale == OnStale.RERUN && !found.getLastSuccess().isEmpty()) {
+                JobInfo earlier = masters.job(found.getLastSuccess());
+                new EarlierResult(masters, earlier, found, false).allowReplacing(request);
+            }
+            return masters.submit(text, found.getNextRetry(), request.build(), ready.artifacts());
         });
     }
 
@@ -72,12 +83,14 @@ public record Token(String text, boolean isGiven, boolean retriesFailed, boolean
                 JobRequests.fingerprint(request),
                 false,
                 notices,
-                retry -> masters.rerun(
-                        request.toBuilder().setToken(text).setRetry(retry).build()));
+                found -> masters.rerun(request.toBuilder()
+                        .setToken(text)
+                        .setRetry(found.getNextRetry())
+                        .build()));
     }
 
     /**
-     * Returns the job of this token, or else the result of {@code submit}, which receives the number of the retry. The
+     * Returns the job of this token, or else the result of {@code submit}, which gets what the lookup has found. The
      * lookup comes before the checks of paths, because the first job may have changed those paths. It is not needed for
      * safety: if two calls both find nothing, they submit the same token and retry, and the masters create one job.
      *
@@ -89,35 +102,57 @@ public record Token(String text, boolean isGiven, boolean retriesFailed, boolean
             long fingerprint,
             boolean uploadsInputs,
             Consumer<String> notices,
-            IntFunction<String> submit) {
+            Function<FindJobResponse, String> submit) {
         FindJobResponse found = isGiven ? masters.find(text) : FindJobResponse.getDefaultInstance();
         String id = found.getJob();
         if (id.isEmpty()) {
-            return submit.apply(0);
+            return submit.apply(found);
         }
-        if (!retriesFailed) {
+        if (!retriesFailed && onStale != OnStale.RERUN) {
             requireSame(found, fingerprint);
         }
         JobInfo job = awaiting(id, () -> masters.job(id));
-        JobPhase state = retriesFailed ? job.getState() : JobPhase.SUBMITTED;
-        if (state == JobPhase.FAILED) {
-            notices.accept(id + " has this token and has failed, so a new job is submitted");
-            return submit.apply(found.getNextRetry());
+        // The job may have been planned, or have succeeded, after the first lookup.
+        FindJobResponse now = awaiting(id, () -> masters.find(text));
+        if (!now.getJob().equals(id)) {
+            return attachOr(masters, fingerprint, uploadsInputs, notices, submit);
         }
-        if (state == JobPhase.HELD && found.getFingerprint() != fingerprint) {
-            notices.accept(id + " has this token and has failed. This job differs from it, and takes its place");
-            return submit.apply(found.getNextRetry());
+        EarlierResult earlier = new EarlierResult(masters, job, now, uploadsInputs);
+        Optional<String> reason = awaiting(id, () -> whyReplaced(job, now.getFingerprint() != fingerprint, earlier));
+        if (reason.isPresent()) {
+            notices.accept(id + " has this token and " + reason.get());
+            String successor = submit.apply(now);
+            if (job.getState() == JobPhase.HELD && job.getOutput().getFiles().getTablesCount() > 0) {
+                masters.cancel(id, "replaced by " + successor); // The masters end only one that has the whole output.
+            }
+            return successor;
         }
         requireSame(found, fingerprint);
         notices.accept("attaching to " + id + ", which was submitted with the same token");
-        if (job.getState() == JobPhase.SUCCEEDED && !acceptsStale) {
-            // The job may have been planned after the first lookup.
-            awaiting(id, () -> new EarlierResult(masters, job, masters.find(text), uploadsInputs).requireCurrent());
-        } else if (state == JobPhase.HELD) {
+        if (job.getState() == JobPhase.SUCCEEDED && onStale == OnStale.REFUSE) {
+            awaiting(id, earlier::requireCurrent);
+        } else if (job.getState() == JobPhase.HELD && retriesFailed) {
             JobWatch.Options wait = new JobWatch.Options(Optional.empty(), info -> {}, notices);
             notices.accept(id + " is resumed and keeps " + JobResumption.UNCHANGED.send(masters, id, wait));
         }
         return id;
+    }
+
+    /** Returns why a new job takes the place of the token's job, or empty if the submission attaches to that. */
+    private Optional<String> whyReplaced(JobInfo job, boolean differs, EarlierResult earlier) {
+        boolean hasFailed = job.getState() == JobPhase.FAILED || job.getState() == JobPhase.HELD;
+        boolean reruns = onStale == OnStale.RERUN;
+        if (job.getState() == JobPhase.FAILED && retriesFailed) {
+            return Optional.of("has failed, so a new job is submitted");
+        } else if (hasFailed && differs && (retriesFailed || reruns)) {
+            return Optional.of("has failed. This job differs from it, and takes its place");
+        } else if (hasFailed && reruns && earlier.haveInputsChanged()) {
+            return Optional.of("has failed. Its inputs have changed since, so a new job is submitted");
+        } else if (job.getState() == JobPhase.SUCCEEDED && reruns) {
+            return (differs ? Optional.of("this job differs from it") : earlier.staleness())
+                    .map(problem -> "has succeeded, but " + problem + ", so a new job is submitted");
+        }
+        return Optional.empty();
     }
 
     /**

@@ -149,7 +149,7 @@ public final class ClusterDiagnosis {
         for (Job job : recent) {
             Optional<String> output = job.spec()
                     .output()
-                    .filter(JobSpec.Output.Files.class::isInstance)
+                    .filter(place -> place instanceof JobSpec.Output.Files && !place.isShared())
                     .map(JobSpec.Output::describe);
             if (job.state() == JobState.SUCCEEDED) {
                 output.ifPresent(written::add);

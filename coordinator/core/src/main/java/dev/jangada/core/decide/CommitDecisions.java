@@ -4,6 +4,7 @@ import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.cause.Cause;
 import dev.jangada.core.command.Command;
@@ -95,7 +96,9 @@ final class CommitDecisions {
                 return AttemptDecisions.notLive(context, attempt);
             }
             Step step = context.step(command.attempt().task());
-            AttemptResult result = normalize(command.result());
+            AttemptResult result = command.result() instanceof AttemptResult.Done done
+                    ? withUsableCounters(context, step, command.attempt(), done)
+                    : normalize(command.result());
             Optional<String> problem = AttemptResultValidator.validate(step, command.attempt(), result)
                     .or(() -> SizingDecisions.validate(step, result))
                     .or(() -> validateNeeds(context, result));
@@ -137,6 +140,15 @@ final class CommitDecisions {
                 .flatMap(each -> ResourceLedger.unmet(each, workers.stream()).stream())
                 .findFirst()
                 .filter(problem -> workers.stream().map(Worker::profile).noneMatch(WorkerProfile::isPreemptible));
+    }
+
+    /** A published output must not be refused for its counters. Masters of the first format do not know them. */
+    private static AttemptResult withUsableCounters(
+            CommandContext context, Step step, AttemptId attempt, AttemptResult.Done result) {
+        boolean areUsable = context.format() >= LogFormat.SECOND
+                && attempt.task().kind() == TaskKind.PUBLISH
+                && AttemptResultValidator.validate(step, attempt, result).isEmpty();
+        return areUsable ? result : new AttemptResult.Done();
     }
 
     /** Truncates the label and the outline of a plan. */

@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.cause.FailureCause;
 import dev.jangada.core.cause.StopReason;
 import dev.jangada.core.cluster.ForgottenJob;
@@ -70,6 +71,11 @@ final class JobDecisions {
         Optional<String> problem = JobSpecValidator.validate(token, spec);
         if (problem.isPresent()) {
             return CommandContext.refused(Refusal.INVALID, problem.get());
+        }
+        if (context.format() < LogFormat.SECOND
+                && spec.output().filter(JobSpec.Output::isShared).isPresent()) {
+            return CommandContext.refused(
+                    Refusal.INVALID, "a job can replace partitions only once all masters have been upgraded");
         }
         Optional<Job> other = spec.output().flatMap(state::jobByOutput);
         if (other.isPresent() && !SuspensionDecisions.isReplaceable(other.get(), spec.origin())) {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 /** Checks a submitted job against the size and range limits. */
 final class JobSpecValidator {
+    private static final int NAMED_PARTITIONS = 10_000;
     private static final int TOKEN_LENGTH = 200;
     private static final int NAME_LENGTH = 200;
     private static final int PROGRAM_LENGTH = 500;
@@ -81,6 +82,12 @@ final class JobSpecValidator {
     private void checkOutput(JobSpec.Output output) {
         if (output instanceof JobSpec.Output.Files files) {
             checkLength("the output", files.path(), 1, PATH_LENGTH);
+            require(
+                    files.tableTexts().size()
+                                    <= NAMED_PARTITIONS + files.tables().size()
+                            && files.tables().size() <= NAMED_PARTITIONS,
+                    "a job may name at most " + NAMED_PARTITIONS + " partitions: name the directories above them");
+            files.tableTexts().forEach(text -> checkLength("the name of a partition", text, 0, PATH_LENGTH));
         } else if (output instanceof JobSpec.Output.DataSet dataSet) {
             checkDataSet(dataSet.target());
         } else if (output instanceof JobSpec.Output.Result result) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The result of a successful attempt. Each kind of task has its own result type. */
 public sealed interface AttemptResult {
-    /** Returns the attempt's counters. They are empty for PUBLISH and ABORT tasks. */
+    /** Returns the attempt's counters. They are empty for ABORT tasks. */
     default CounterSet counters() {
         return CounterSet.EMPTY;
     }
@@ -67,8 +67,15 @@ public sealed interface AttemptResult {
     /**
      * The result of a PUBLISH task. It is also the result of an ABORT task that cannot tell whether the job has
      * published, as in a runtime job without an output.
+     *
+     * @param counters what the publication has done to the partitions of a table
      */
-    record Done() implements AttemptResult {}
+    record Done(CounterSet counters) implements AttemptResult {
+        /** Creates a result without counters. */
+        public Done() {
+            this(CounterSet.EMPTY);
+        }
+    }
 
     /**
      * The result of a CHECK task, from which the core decides what a resumed job keeps.

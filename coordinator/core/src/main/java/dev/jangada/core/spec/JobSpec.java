@@ -6,6 +6,7 @@ import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A job as its client submitted it. Two submissions with the same token must have the same {@link #hash}.
@@ -164,8 +165,50 @@ public record JobSpec(
             return path.substring(0, end);
         }
 
-        /** A directory, given as an absolute path or a URI. */
-        record Files(String path, boolean overwrite) implements Output {
+        /** Returns whether the job changes only some partitions of its output. The storage orders such jobs. */
+        default boolean isShared() {
+            return this instanceof Files files && !files.tables().isEmpty();
+        }
+
+        /** Returns whether a job with this output may not run beside a job with another. */
+        default boolean excludes(Output other) {
+            return conflictKey().equals(other.conflictKey()) && !(isShared() && other.isShared());
+        }
+
+        /**
+         * A table of which a job replaces some partitions.
+         *
+         * @param name its named output, or an empty string
+         * @param partitions their directories; empty for those that get rows
+         */
+        record Table(String name, List<String> partitions) {
+            public Table {
+                partitions = List.copyOf(partitions);
+            }
+        }
+
+        /**
+         * A directory, given as an absolute path or a URI.
+         *
+         * @param tables the tables in it whose partitions the job replaces; empty if it writes the whole directory
+         */
+        record Files(String path, boolean overwrite, List<Table> tables) implements Output {
+            public Files {
+                tables = List.copyOf(tables);
+            }
+
+            /** Creates the output of a job that writes the whole directory. */
+            public Files(String path, boolean overwrite) {
+                this(path, overwrite, List.of());
+            }
+
+            /** Returns the names of the tables and of their partitions. */
+            public List<String> tableTexts() {
+                return tables.stream()
+                        .flatMap(table -> Stream.concat(Stream.of(table.name()), table.partitions().stream()))
+                        .toList();
+            }
+
             @Override
             public String conflictKey() {
                 return "files " + trimmed(path);

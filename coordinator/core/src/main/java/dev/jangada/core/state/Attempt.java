@@ -302,7 +302,8 @@ public final class Attempt {
         state = AttemptState.COMMITTED;
         holdsCommitRight = false;
         endedMillis = millis;
-        CounterSet set = result.counters();
+        // The counters of a PUBLISH task are kept by its job.
+        CounterSet set = result instanceof AttemptResult.Done ? CounterSet.EMPTY : result.counters();
         counters = set.values().isEmpty() ? NO_COUNTERS : names.indexed(set);
         switch (result) {
             case AttemptResult.Mapped it -> {

@@ -26,6 +26,7 @@ import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -63,7 +64,9 @@ public final class ClusterState {
     private final Map<JobId, Job> liveJobs = new LinkedHashMap<>();
 
     private final Map<String, Job> byToken = new TreeMap<>();
-    private final Map<String, Job> byOutput = new TreeMap<>();
+
+    /** The live jobs with each conflict key, the earliest first. */
+    private final Map<String, List<Job>> byOutput = new TreeMap<>();
 
     /** The suspected workers, which are derived from the workers. */
     private final Map<WorkerId, Worker> suspected = new TreeMap<>();
@@ -321,7 +324,10 @@ public final class ClusterState {
 
     /** Returns the earlier live job with the same output, whose cleanup {@code job} waits for. */
     public Optional<Job> predecessor(Job job) {
-        return job.spec().output().flatMap(this::jobByOutput).filter(owner -> !owner.equals(job));
+        return job.spec()
+                .output()
+                .flatMap(this::jobByOutput)
+                .filter(owner -> owner.id().number() < job.id().number());
     }
 
     /** Returns the total size that counts against the memory quota. */
@@ -368,7 +374,9 @@ public final class ClusterState {
 
     /** Returns the oldest live job that writes to {@code output}, if any. */
     public Optional<Job> jobByOutput(JobSpec.Output output) {
-        return Optional.ofNullable(byOutput.get(output.conflictKey()));
+        return byOutput.getOrDefault(output.conflictKey(), List.of()).stream()
+                .filter(job -> job.spec().output().orElseThrow().excludes(output))
+                .findFirst();
     }
 
     /** Returns the record of the forgotten job that was submitted with {@code token}, if any. */
@@ -465,16 +473,12 @@ public final class ClusterState {
 
     void ended(Job job) {
         liveJobs.remove(job.id());
-        job.spec().output().map(JobSpec.Output::conflictKey).ifPresent(this::passOnOutput);
-    }
-
-    private void passOnOutput(String key) {
-        byOutput.remove(key);
-        liveJobs.values().stream()
-                .filter(job ->
-                        job.spec().output().map(JobSpec.Output::conflictKey).equals(Optional.of(key)))
-                .findFirst()
-                .ifPresent(next -> byOutput.put(key, next));
+        job.spec()
+                .output()
+                .ifPresent(output -> byOutput.computeIfPresent(output.conflictKey(), (key, writers) -> {
+                    writers.remove(job);
+                    return writers.isEmpty() ? null : writers;
+                }));
     }
 
     void forget(Job job) {
@@ -493,7 +497,10 @@ public final class ClusterState {
             return;
         }
         liveJobs.put(job.id(), job);
-        job.spec().output().ifPresent(output -> byOutput.putIfAbsent(output.conflictKey(), job));
+        job.spec()
+                .output()
+                .ifPresent(output -> byOutput.computeIfAbsent(output.conflictKey(), key -> new ArrayList<>())
+                        .add(job));
         job.allStages().forEach(this::index);
     }
 

@@ -312,6 +312,9 @@ final class EventApplier {
         task.restrict(task.restrictions().afterCommit());
         step.job().clearDeaths(event.attempt().task());
         step.counterTable().add(attempt.counters());
+        if (task.kind() == TaskKind.PUBLISH) {
+            step.job().published(event.result().counters());
+        }
         stage(step.id(), event.attempt().task().kind()).move(task.index(), TaskState.COMMITTED, listener);
         if (task.isMap()) {
             step.mapOutputChanged(task);

@@ -506,6 +506,17 @@ public final class Job {
         taken = taken.done(step.counters(), step.skips(), step.work());
     }
 
+    /** Adds the counters of the PUBLISH task, which commits after the last step has finished. */
+    void published(CounterSet counters) {
+        taken = new StepsTaken(
+                taken.since(),
+                taken.last(),
+                taken.undone(),
+                taken.counters().plus(counters),
+                taken.skips(),
+                taken.work());
+    }
+
     /** Returns to the checkpoint, or to the beginning if there is none. */
     void rollBack(long millis) {
         taken = checkpoints.latest().map(taken::backTo).orElseGet(taken::undo);

@@ -65,6 +65,9 @@ public final class StateBytes {
                 + of(spec.program().name())
                 + spec.workerOptions().size()
                 + spec.output().map(output -> of(output.location())).orElse(0L);
+        if (spec.output().orElse(null) instanceof JobSpec.Output.Files files) {
+            bytes += files.tableTexts().stream().mapToLong(StateBytes::of).sum();
+        }
         if (!spec.origin().equals(JobOrigin.NONE)) {
             bytes += of(spec.origin().submitter())
                     + of(spec.origin().labelText())

@@ -4,6 +4,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.plan.PlanSummary;
@@ -136,6 +137,9 @@ record StepInvariants(Report report) {
 
     /** Checks the sums only if all counted steps are still in the state. */
     private void checkCounters(Job job, StepsTaken taken) {
+        if (job.state() == JobState.SUCCEEDED) {
+            return; // The counters of its PUBLISH task belong to no step.
+        }
         CounterSet sum = CounterSet.EMPTY;
         for (int number = taken.since(); number <= taken.last(); number++) {
             Step step = job.step(new StepId(job.id(), number)).orElse(null);

@@ -53,12 +53,14 @@ public interface QueryEngine {
     /**
      * An output that a text names.
      *
+     * @param replaced the partitions to replace, or an empty list for those that get rows; absent for a whole output
      * @param compression the name of a codec, or an empty string
      */
     record Output(
             String path,
             String format,
             List<String> partitions,
+            Optional<List<String>> replaced,
             boolean overwrites,
             String compression,
             char separator,

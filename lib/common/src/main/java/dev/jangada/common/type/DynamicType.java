@@ -25,6 +25,9 @@ public interface DynamicType<T> extends Type<T> {
     /** Returns the function that turns values into rows for an output, or empty if their columns are known already. */
     Optional<UnaryOperator<Object>> from(Type<?> values, WriteFormat<Object> output);
 
+    /** Returns an output that writes the same rows for an external table. */
+    WriteFormat<Object> into(WriteFormat<Object> output, ExternalRows table);
+
     /** Returns the survey that an output needs, or empty if each row can be written on its own. */
     Optional<Survey<T>> survey(WriteFormat<Object> output);
 

@@ -7,19 +7,27 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a reader has converted to {@link ColumnVectors}, and the position among them. The reader and the loop
- * that takes the records share it, so that the reader can always tell where the current record is. Owned by one thread.
+ * The rows that a reader holds as {@link ColumnVectors}, and the position among them. The reader and the code that
+ * takes the rows share it, so that the reader can always tell where the current record is. A {@link Selection} takes
+ * many rows at once. Owned by one thread.
  */
 public final class RecordBatch {
     private final ColumnVectors vectors;
     private final GeneratedCode constructor;
 
     /** The rows to take, in order. */
-    private final int[] rows;
+    final int[] rows;
 
-    private final boolean[] isBad;
-    private int size;
-    private int taken;
+    final boolean[] isBad;
+    final LateColumns late;
+    boolean hasBadRows;
+    int size;
+    int taken;
+
+    /** Whether the late columns are converted for all rows that are left. */
+    boolean isComplete;
+
+    private boolean hasTaken;
 
     /** A reader that can pass most of its records in batches. */
     public interface Source {
@@ -32,7 +40,8 @@ public final class RecordBatch {
     }
 
     /** Creates an empty batch for a class that {@link ColumnVectors#supports} accepts. */
-    public RecordBatch(Class<?> record, int[] rows) {
+    public RecordBatch(Class<?> record, int[] rows, LateColumns late) {
+        this.late = late;
         this.vectors = new ColumnVectors(record, rows.length);
         this.constructor = vectors.constructor();
         this.rows = rows;
@@ -43,14 +52,13 @@ public final class RecordBatch {
         return vectors;
     }
 
-    /** Returns {@link ColumnVectors#constructor()}. */
-    public GeneratedCode constructor() {
-        return constructor;
-    }
-
     /** Starts over with the first {@code count} of the rows, none of which is bad. */
     public void start(int count) {
-        Arrays.fill(isBad, false);
+        if (hasBadRows) {
+            Arrays.fill(isBad, false);
+        }
+        hasBadRows = false;
+        isComplete = late == LateColumns.NONE;
         size = count;
         taken = 0;
     }
@@ -58,6 +66,7 @@ public final class RecordBatch {
     /** Notes that the vectors do not hold the record of a row. The reader has to convert it value by value. */
     public void markBad(int row) {
         isBad[row] = true;
+        hasBadRows = true;
     }
 
     /** Returns the number of rows that were taken or skipped. */
@@ -75,15 +84,19 @@ public final class RecordBatch {
         return taken < size && !isBad[rows[taken]] ? rows[taken] : -1;
     }
 
-    /** Moves past the next row. */
-    public void advance() {
-        taken++;
-    }
-
     /** Moves past the next row, and returns its record, or null if the reader has to convert it value by value. */
     public @Nullable Object take() {
+        if (!isComplete && nextGoodRow() >= 0) {
+            // A task takes the first record of a file in this way, and all others by a selection.
+            int[] left = Arrays.copyOfRange(rows, taken, hasTaken ? size : taken + 1);
+            for (int column = 0; column < vectors.columns(); column++) {
+                late.convert(column, left, left.length);
+            }
+            isComplete = hasTaken;
+            hasTaken = true;
+        }
         int row = nextGoodRow();
-        advance();
+        taken++;
         try {
             return row < 0 ? null : constructor.call(vectors, null, row);
         } catch (RuntimeException | Error refused) {

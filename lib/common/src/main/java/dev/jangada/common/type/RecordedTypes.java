@@ -40,6 +40,11 @@ public final class RecordedTypes {
     public interface Source {
         /** Returns the types of all values that were written. The engine calls it after it has closed the writer. */
         RecordedTypes recordedTypes();
+
+        /** Returns a file with the same columns and no rows, if the format cannot write one without a record. */
+        default Optional<byte[]> emptyFile() {
+            return Optional.empty();
+        }
     }
 
     /**

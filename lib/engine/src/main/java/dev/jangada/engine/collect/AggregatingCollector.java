@@ -15,26 +15,24 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates the pairs of a task, and appends their partial results to partitions. Owned by one thread.
  *
- * <p>A row takes one of three ways, which are tried in this order:
+ * <p>The {@link AggregationTable} finds the group of each encoded key, and is emptied when it is full. If it has had
+ * few hits, the next rows bypass it, and each becomes a partial result of its own. These choices depend only on the
+ * pairs. Every attempt therefore writes the same bytes, even if a user's function rounds, and whatever its memory is.
  *
- * <ol>
- *   <li>While there are few keys, {@link KnownKeys} finds the group of the key object.
- *   <li>The {@link AggregationTable} finds the group of the encoded key. It is emptied when it is full.
- *   <li>If the table has had few hits, the next rows bypass it. Each becomes a partial result of its own.
- * </ol>
- *
- * <p>These choices depend only on the pairs. Every attempt therefore writes the same bytes, even if a user's function
- * rounds, and whatever its memory is.
+ * <p>A group that is remembered saves the encoding of its key, and changes nothing else. {@link KnownKeys} remembers it
+ * for a key object. A caller with column vectors may remember it for a dictionary code, and adds many rows at once: it
+ * adds their keys, stages their values in {@link #states}, and then calls {@link #endRows}.
  */
 public final class AggregatingCollector implements PairCollector, PairEmitter.GroupConsumer {
-    /** An empty table is judged after this many rows. If over 15 in 16 are new, there are some 500,000 keys or more. */
-    private static final int SAMPLE_ROWS = 1 << 16;
+    /** The table is judged at this many keys. If over 15 in 16 rows were new, there are some 500,000 or more. */
+    private static final int SAMPLE_KEYS = 15 << 12;
 
     /** After this many rows the table is tried again, because the keys of an input may change. */
     private static final int BYPASSED_ROWS = 1 << 21;
@@ -52,30 +50,32 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
     private final CounterTally tally;
     private final ByteSink encoded = new ByteSink(64);
 
-    /** Null once a key has come that it does not take. */
+    /** Null once there are too many keys. Its groups are those of one version of the table. */
     private @Nullable KnownKeys known = new KnownKeys();
 
-    /** The groups of the waiting rows with known keys. */
-    private final int[] knownGroups = new int[GroupStates.BATCH];
-
-    private int knownRows;
+    private int knownVersion;
 
     /** The rows in the table. */
     private long added;
 
+    private boolean isJudged;
     private long encodedKeys;
     private @Nullable SingleRows singles;
 
-    /** The number of rows that still bypass the table. */
-    private int bypassing;
+    /** Set while rows bypass the table. */
+    private @Nullable SingleRows bypass;
 
-    /** Creates a collector that owns the given buffers. */
-    public AggregatingCollector(ShuffleSpec spec, PartitionBuffers out, CounterTally tally) {
+    /**
+     * Creates a collector that owns the given buffers.
+     *
+     * @param maySkip whether a crash is blamed on the current record, so that a user's function must get it at once
+     */
+    public AggregatingCollector(ShuffleSpec spec, PartitionBuffers out, CounterTally tally, boolean maySkip) {
         this.spec = spec;
         this.aggregation = (Aggregation) spec.valueType();
         this.states = aggregation.newStates();
         this.longs = states.longs();
-        this.batch = states.batch();
+        this.batch = maySkip && !aggregation.isExact() ? 1 : states.batch();
         this.table = new AggregationTable(states);
         this.out = out;
         this.tally = tally;
@@ -87,18 +87,13 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
     }
 
     @Override
-    public int addGroup(@Nullable Object key, byte[] bytes, int length) throws IOException, TaskException {
+    public int addGroup(@Nullable Object key, byte[] bytes, int length) {
         if (known == null || !KnownKeys.accepts(key, length)) {
             return KnownKeys.NONE;
         }
         encodedKeys++;
-        int size = table.size();
         int group = table.insert(bytes, 0, length);
         known.put(key, group);
-        // Only a new key decides. Whether an old one was found depends on hash codes, which may differ between JVMs.
-        if (group == size && (!table.hasRoom() || table.size() == KnownKeys.MAX_KEYS)) {
-            known = null;
-        }
         return group;
     }
 
@@ -109,41 +104,16 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
 
     @Override
     public void addLong(int group, long value) throws IOException, TaskException {
-        longs[knownRows] = value;
-        addKnown(group);
+        longs[table.nextRow()] = value;
+        table.addFound(group);
+        endTableRows();
     }
 
     @Override
     public void addValue(int group, Object value) throws Exception {
-        states.stage(value, knownRows);
-        addKnown(group);
-    }
-
-    private void addKnown(int group) throws IOException, TaskException {
-        knownGroups[knownRows] = group;
-        if (++knownRows == batch) {
-            flushKnown();
-        }
-    }
-
-    private void flushKnown() throws IOException, TaskException {
-        int rows = knownRows;
-        int first = knownGroups[0];
-        knownRows = 0;
-        added += rows;
-        try {
-            table.update(knownGroups, rows);
-        } catch (Throwable e) {
-            throw failure(table.keyText(spec.keyType(), first), e);
-        }
-        if (rows > 0 && !table.hasRoom()) {
-            drain();
-        }
-    }
-
-    private void forgetKnownKeys() throws IOException, TaskException {
-        flushKnown();
-        known = null;
+        states.stage(value, table.nextRow());
+        table.addFound(group);
+        endTableRows();
     }
 
     /** Adds an encoded partial result. */
@@ -156,86 +126,163 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
 
     @Override
     public void addValue(byte[] key, int keyOffset, int keyLength, Object value) throws Exception {
-        if (known != null || knownRows > 0) {
-            forgetKnownKeys();
-        }
         if (Aggregation.isPartial(value)) {
             ByteSink partial = new ByteSink(16);
             aggregation.encode(value, partial);
             add(key, keyOffset, keyLength, partial.bytes(), 0, partial.length());
-        } else if (bypassing > 0 && singles != null) {
-            singles.states.stage(value, singles.rows);
-            singles.add(key, keyOffset, keyLength);
         } else {
-            states.stage(value, table.nextRow());
+            states().stage(value, nextRow());
             addKey(key, keyOffset, keyLength);
+            endRows();
         }
     }
 
     /** Adds a value to an aggregation that {@link Aggregation#takesLongs takes longs}. */
     @Override
     public void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException {
-        if (known != null || knownRows > 0) {
-            forgetKnownKeys();
+        (bypass == null ? longs : bypass.longs)[nextRow()] = value;
+        addKey(key, keyOffset, keyLength);
+        endRows();
+    }
+
+    public Aggregation aggregation() {
+        return aggregation;
+    }
+
+    /** Returns where the values of the next rows are staged. */
+    public GroupStates states() {
+        return bypass == null ? states : bypass.states;
+    }
+
+    /** Returns the row of the batch that the next key gets. */
+    public int nextRow() {
+        return bypass == null ? table.nextRow() : bypass.rows;
+    }
+
+    /** Returns how many rows may be added before {@link #endRows}, unless their keys are large. */
+    public int room() {
+        return bypass == null ? batch - table.nextRow() : Math.min(batch - bypass.rows, bypass.left);
+    }
+
+    /** Returns whether rows bypass the table. They have no groups. */
+    public boolean isBypassing() {
+        return bypass != null;
+    }
+
+    /** Returns whether {@link #findGroup} can still find any key. */
+    public boolean knowsKeys() {
+        return known != null;
+    }
+
+    /** Returns whether the group of a key of this size may be remembered. */
+    public static boolean mayRemember(int keyLength) {
+        return keyLength <= AggregationTable.MAX_KNOWN_KEY_BYTES;
+    }
+
+    /** Returns a number that changes whenever remembered groups become invalid. */
+    public int version() {
+        return table.version();
+    }
+
+    /** Adds the key of a row. Returns false if it must be the last before {@link #endRows}. */
+    public boolean addKey(byte[] key, int offset, int length) {
+        encodedKeys++;
+        if (bypass != null) {
+            return bypass.add(key, offset, length);
         }
-        if (bypassing > 0 && singles != null) {
-            singles.longs[singles.rows] = value;
-            singles.add(key, keyOffset, keyLength);
-        } else {
-            longs[table.nextRow()] = value;
-            addKey(key, keyOffset, keyLength);
+        table.add(key, offset, length);
+        return !table.hasLargeKeys();
+    }
+
+    /** Adds a row whose group is remembered. */
+    public void addKey(int group) {
+        table.addFound(group);
+    }
+
+    /** Returns the group of each row of the batch. Unless it {@code inserts}, that of a new key is negative. */
+    public int[] groups(boolean inserts) {
+        return table.resolve(inserts);
+    }
+
+    /** Forgets the rows of the batch, which were only added to find their {@link #groups}. */
+    public void discardRows() {
+        table.discardRows();
+    }
+
+    /** Returns {@link GroupStates.Ranking#threshold} for a group. */
+    public long threshold(GroupStates.Ranking ranking, int group) {
+        return table.threshold(ranking, group);
+    }
+
+    /** Counts rows that rank below the threshold of their groups, as if they had been added. */
+    public void addBeaten(int rows) {
+        added += rows;
+    }
+
+    /** Ends the batch if it is full. The values of its rows must be staged. */
+    public void endRows() throws IOException, TaskException {
+        if (bypass == null) {
+            endTableRows();
+        } else if (room() == 0 || !bypass.hasRoomForKeys()) {
+            SingleRows full = bypass;
+            bypass = full.left > 0 ? full : null;
+            full.flush();
         }
     }
 
-    private void addKey(byte[] key, int offset, int length) throws IOException, TaskException {
-        if (!table.add(key, offset, length)) {
-            endBatch(key, offset, length);
+    private void endTableRows() throws IOException, TaskException {
+        if (table.nextRow() == batch || table.hasLargeKeys()) {
+            endBatch();
         }
     }
 
-    private void endBatch(byte[] key, int offset, int length) throws IOException, TaskException {
-        boolean wasInSample = added < SAMPLE_ROWS;
-        boolean isFull = !flushTable(key, offset, length);
-        boolean hasFewHits = isFull
-                ? table.size() > added - added / 4
-                : wasInSample && added >= SAMPLE_ROWS && table.size() > added - added / 16;
+    private void endBatch() throws IOException, TaskException {
+        boolean isFull = !flushTable();
+        boolean isDue = !isJudged && table.size() >= SAMPLE_KEYS;
+        isJudged |= isDue;
+        boolean hasFewHits = isFull ? table.size() > added - added / 4 : isDue && table.size() > added - added / 16;
         if (isFull || hasFewHits) {
             drain();
+        } else if (known != null && (table.size() >= KnownKeys.MAX_KEYS || table.version() != knownVersion)) {
+            known = table.size() < KnownKeys.MAX_KEYS ? new KnownKeys() : null;
+            knownVersion = table.version();
         }
         if (hasFewHits) {
             singles = singles == null ? new SingleRows() : singles;
-            bypassing = BYPASSED_ROWS;
+            singles.left = BYPASSED_ROWS;
+            bypass = singles;
         }
     }
 
-    private boolean flushTable(byte[] key, int offset, int length) throws TaskException {
+    private boolean flushTable() throws TaskException {
         added += table.nextRow();
-        encodedKeys += table.nextRow();
         try {
             return table.flush();
         } catch (Throwable e) {
-            throw failure(batch == 1 ? KeyText.of(spec.keyType(), key, offset, length) : "", e);
+            throw failure(states, row -> table.keyText(spec.keyType(), row), e);
         }
     }
 
-    /** A user's aggregate gets batches of one row, so its failure belongs to a known key. */
-    private TaskException failure(String key, Throwable thrown) {
+    /** Names the key, if a function has failed for the value of one row. */
+    private TaskException failure(GroupStates failed, IntFunction<String> keyOfRow, Throwable thrown) {
+        int row = failed.failedRow();
         return UserCodeException.of(
-                spec.combineFailurePrefix() + " " + (batch == 1 ? spec.describeGroup(key) : "a key"), thrown);
+                spec.combineFailurePrefix() + " " + (row < 0 ? "a key" : spec.describeGroup(keyOfRow.apply(row))),
+                thrown);
     }
 
     private void drain() throws IOException, TaskException {
         tally.add(Counter.COMBINE_INPUT_RECORDS, added);
         tally.add(Counter.COMBINE_OUTPUT_RECORDS, table.size());
         added = 0;
+        isJudged = false;
         known = null;
         table.drainTo(out);
     }
 
     private void flushAll() throws IOException, TaskException {
-        flushKnown();
         if (table.nextRow() > 0) {
-            flushTable(encoded.bytes(), 0, 0);
+            flushTable();
         }
         drain();
         if (singles != null) {
@@ -276,6 +323,9 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
         final long[] longs = states.longs();
         int rows;
 
+        /** The number of rows that still bypass the table. */
+        int left;
+
         private final int width = states.width();
         private final long[] entries = new long[batch * width];
         private final int[] places =
@@ -283,30 +333,32 @@ public final class AggregatingCollector implements PairCollector, PairEmitter.Gr
         private byte[] keys = new byte[2 * MAX_BATCH_BYTES];
         private final int[] starts = new int[batch + 1];
 
-        /** Adds the key of a row whose values are staged. */
-        void add(byte[] key, int offset, int length) throws IOException, TaskException {
+        boolean add(byte[] key, int offset, int length) {
             int start = starts[rows];
             if (length > keys.length - start) {
                 keys = Arrays.copyOf(keys, Math.addExact(start, length));
             }
             KeyBytes.append(key, offset, keys, start, length);
             starts[++rows] = start + length;
-            if (--bypassing == 0 || rows == batch || starts[rows] > MAX_BATCH_BYTES) {
-                flush();
-            }
+            left--;
+            return hasRoomForKeys();
+        }
+
+        boolean hasRoomForKeys() {
+            return starts[rows] <= MAX_BATCH_BYTES;
         }
 
         void flush() throws IOException, TaskException {
             try {
                 states.update(entries, places, 0, rows);
             } catch (Throwable e) {
-                throw failure(KeyText.of(spec.keyType(), keys, 0, starts[1]), e);
+                throw failure(
+                        states, row -> KeyText.of(spec.keyType(), keys, starts[row], starts[row + 1] - starts[row]), e);
             }
             for (int row = 0; row < rows; row++) {
                 encode(states, entries, places[row], encoded); // One value never needs a second partial result.
                 out.add(keys, starts[row], starts[row + 1] - starts[row], encoded.bytes(), 0, encoded.length());
             }
-            encodedKeys += rows;
             Arrays.fill(entries, 0, rows * width, 0);
             states.clear();
             rows = 0;

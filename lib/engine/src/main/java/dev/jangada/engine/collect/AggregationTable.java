@@ -15,6 +15,9 @@ import java.util.Arrays;
  * key suggests that. Longer keys are stored in an arena. Pairs are inserted in batches, so that their cache misses
  * overlap. Owned by one thread.
  *
+ * <p>A row of a batch comes with its key, or with the entry that was found for that key before. Which of the two it is
+ * changes neither the table nor the end of the batch.
+ *
  * <p>Groups are numbered in the order of their first row. The size of the table has a fixed limit, and every attempt
  * starts with a new table. When it is full therefore depends only on the pairs, and not on the worker.
  *
@@ -56,7 +59,10 @@ final class AggregationTable {
     static final long MAX_BYTES = 32 << 20;
 
     private static final int SMALLEST = 4 * BATCH;
-    /** A batch is full once its long keys exceed this size. */
+    /** The entry of a larger key must not be remembered. */
+    static final int MAX_KNOWN_KEY_BYTES = 1 << 9;
+
+    /** A batch is full once such large keys exceed this size. */
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private static final int SMALLEST_ARENA = 1 << 10;
@@ -67,7 +73,6 @@ final class AggregationTable {
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
     private final GroupStates states;
-    private final int batch;
     private int entryLength;
     private int tailLength;
     private boolean hasFirstKey;
@@ -87,8 +92,22 @@ final class AggregationTable {
     private final long[] tails = new long[BATCH * MAX_TAIL];
     private final int[] places = new int[BATCH];
     private final int[] displaced = new int[BATCH];
+
+    /** The number of keys that wait to be looked up, and the row of each. */
     private int waiting;
-    /** The long keys of the batch, and where that of each row starts and ends. */
+
+    private final int[] rowOfKey = new int[BATCH];
+
+    /** The number of rows of the batch, and the entry of each whose key does not wait. */
+    private int rows;
+
+    private final int[] found = new int[BATCH];
+    private long largeKeyBytes;
+
+    /** Changes whenever entries move or disappear. */
+    private int version;
+
+    /** The long keys that wait, and where each starts and ends. */
     private ByteSink longKeys = new ByteSink(SMALLEST_ARENA);
 
     private final int[] starts = new int[BATCH];
@@ -101,7 +120,6 @@ final class AggregationTable {
 
     AggregationTable(GroupStates states) {
         this.states = states;
-        this.batch = states.batch();
     }
 
     /** Chooses the length of an entry, given the first key. */
@@ -127,19 +145,37 @@ final class AggregationTable {
         return size;
     }
 
-    /** Returns the row of the batch that the next key gets. Its values must be staged before the key is added. */
+    /** Returns the row of the batch that the next key gets. */
     int nextRow() {
-        return waiting;
+        return rows;
     }
 
-    /**
-     * Adds a key to the batch. Returns whether the batch has room for another key, and need not be {@link #flush
-     * flushed}.
-     */
-    boolean add(byte[] bytes, int offset, int length) {
+    /** Returns a number that stays the same for as long as entries stay valid. */
+    int version() {
+        return version;
+    }
+
+    /** Returns whether the keys of the batch are so large that it must end. */
+    boolean hasLargeKeys() {
+        return largeKeyBytes >= MAX_BATCH_BYTES;
+    }
+
+    /** Adds a row whose entry is known. */
+    void addFound(int entry) {
+        found[rows++] = entry;
+    }
+
+    /** Adds a row with its key. */
+    void add(byte[] bytes, int offset, int length) {
+        rowOfKey[waiting] = rows++;
+        addKey(bytes, offset, length);
+    }
+
+    private void addKey(byte[] bytes, int offset, int length) {
         int row = waiting++;
         if (length > INLINE || tailLength > 0 || !hasFirstKey) {
-            return addAnyKey(row, bytes, offset, length);
+            addAnyKey(row, bytes, offset, length);
+            return;
         }
         long second;
         if (offset + 2 * Long.BYTES <= bytes.length) {
@@ -151,10 +187,9 @@ final class AggregationTable {
             second = KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES);
         }
         seconds[row] = second | (length + 1);
-        return waiting < batch;
     }
 
-    private boolean addAnyKey(int row, byte[] bytes, int offset, int length) {
+    private void addAnyKey(int row, byte[] bytes, int offset, int length) {
         if (!hasFirstKey) {
             layOut(length);
         }
@@ -163,77 +198,74 @@ final class AggregationTable {
             tails[row * MAX_TAIL + k] = isShort ? KeyBytes.word(bytes, offset + at, length - at) : 0;
         }
         if (!isShort) {
-            return addLongKey(row, bytes, offset, length);
+            addLongKey(row, bytes, offset, length);
+            return;
         }
         firsts[row] = KeyBytes.word(bytes, offset, length);
         seconds[row] = (KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES) & ~0xffL) | (length + 1);
-        return waiting < batch;
     }
 
     /** The row gets the arena offset 0, which no entry has. */
-    private boolean addLongKey(int row, byte[] bytes, int offset, int length) {
+    private void addLongKey(int row, byte[] bytes, int offset, int length) {
         firsts[row] = KeyBytes.fullWord(bytes, offset);
         seconds[row] = KeyBytes.hash(bytes, offset, length) << HASH_SHIFT | LONG_KEY;
         starts[row] = longKeys.length();
         longKeys.write(bytes, offset, length);
         ends[row] = longKeys.length();
-        return waiting < batch && longKeys.length() < MAX_BATCH_BYTES;
+        largeKeyBytes += length > MAX_KNOWN_KEY_BYTES ? length : 0;
     }
 
     /**
-     * Finds the group of each row, and updates its state. Returns false if the table is full, and must be {@link
-     * #drainTo drained}.
+     * Looks up the waiting keys, and returns the entry of each row of the batch.
      *
-     * @throws Exception if a user's aggregate throws it
+     * @param inserts whether a new key gets an entry. Otherwise it gets {@link KnownKeys#NONE}
      */
-    boolean flush() throws Exception {
-        if (waiting == 1) {
-            places[0] = findFirst();
-        } else {
+    int[] resolve(boolean inserts) {
+        if (waiting == 1) { // This avoids the overhead of a batch.
+            places[0] = entryOf(hash(withTail(firsts[0], tails, 0), seconds[0]));
+            found[rowOfKey[0]] = probe(0, inserts);
+        } else if (waiting > 1) {
             findPlaces();
-            findGroups();
+            findGroups(inserts);
+            for (int i = 0; i < waiting; i++) {
+                found[rowOfKey[i]] = places[i];
+            }
         }
-        states.update(entries, places, TAIL + tailLength, waiting);
         waiting = 0;
         if (longKeys.length() > 2 * MAX_BATCH_BYTES) {
             longKeys = new ByteSink(SMALLEST_ARENA); // Do not retain the memory of a huge key.
         }
         longKeys.clear();
-        return hasRoom();
+        return found;
     }
 
     /**
-     * Adds a new or known key without a row, while no batch is waiting. Returns the number of its group. The caller
-     * must check {@link #hasRoom} afterwards.
-     */
-    int insert(byte[] bytes, int offset, int length) {
-        add(bytes, offset, length);
-        int place = findFirst();
-        waiting = 0;
-        longKeys.clear();
-        int group = size - 1;
-        while (groups[group] != place) {
-            group--;
-        }
-        return group;
-    }
-
-    /**
-     * Updates the states of rows whose groups are known, while no batch is waiting. It overwrites their numbers.
+     * Updates the state of each row's group, and starts the next batch. Returns false if the table is full, and must be
+     * {@link #drainTo drained}.
      *
      * @throws Exception if a user's aggregate throws it
      */
-    void update(int[] numbers, int rows) throws Exception {
-        for (int row = 0; row < rows; row++) {
-            numbers[row] = groups[numbers[row]];
-        }
-        states.update(entries, numbers, TAIL + tailLength, rows);
+    boolean flush() throws Exception {
+        states.update(entries, resolve(true), TAIL + tailLength, rows);
+        discardRows();
+        return hasRoom();
     }
 
-    /** Returns the entry of the first row, without the overhead of a batch. */
-    private int findFirst() {
-        places[0] = entryOf(hash(withTail(firsts[0], tails, 0), seconds[0]));
-        return probe(0);
+    /** Starts the next batch without updating a state. No key may wait. */
+    void discardRows() {
+        rows = 0;
+        largeKeyBytes = 0;
+    }
+
+    /** Returns the entry for the key of the next row, which must then be added. It inserts the key if it is new. */
+    int insert(byte[] bytes, int offset, int length) {
+        add(bytes, offset, length);
+        return resolve(true)[--rows];
+    }
+
+    /** Returns {@link GroupStates.Ranking#threshold} for an entry. */
+    long threshold(GroupStates.Ranking ranking, int entry) {
+        return ranking.threshold(entries, entry + TAIL + tailLength);
     }
 
     /**
@@ -257,7 +289,7 @@ final class AggregationTable {
      * Moves the place of each row to its entry. Most keys are in their home slot, but a branch on that is
      * unpredictable. A first pass without branches therefore queues the others.
      */
-    private void findGroups() {
+    private void findGroups(boolean inserts) {
         long[] table = entries;
         int count = waiting;
         int left = 0;
@@ -275,21 +307,23 @@ final class AggregationTable {
             touched = sum;
         }
         for (int k = 0; k < left; k++) {
-            places[displaced[k]] = probe(displaced[k]);
+            places[displaced[k]] = probe(displaced[k], inserts);
         }
     }
 
-    /** Returns the entry for the key of a row, and inserts it if necessary. */
-    private int probe(int row) {
+    /** Returns the entry for a waiting key. */
+    private int probe(int row, boolean inserts) {
         long first = firsts[row];
         long second = seconds[row];
         for (int entry = places[row]; ; entry = next(entry)) {
-            long found = entries[entry + 1];
+            long stored = entries[entry + 1];
             if (entries[entry] == first
-                    && ((found == second && tailDifference(entry, row) == 0)
-                            || (isLong(second) && isLongKey(found, row)))) {
+                    && ((stored == second && tailDifference(entry, row) == 0)
+                            || (isLong(second) && isLongKey(stored, row)))) {
                 return entry;
-            } else if (found == 0) {
+            } else if (stored == 0 && !inserts) {
+                return KnownKeys.NONE;
+            } else if (stored == 0) {
                 entries[entry] = first;
                 entries[entry + 1] = isLong(second)
                         ? second | (long) append(longKeys.bytes(), starts[row], ends[row] - starts[row]) << Byte.SIZE
@@ -379,7 +413,7 @@ final class AggregationTable {
     }
 
     /** Returns whether another batch fits. Grows the table if the limit allows. */
-    boolean hasRoom() {
+    private boolean hasRoom() {
         int capacity = capacity();
         if (size + BATCH < capacity - (capacity >> FREE_SHIFT)) {
             // The entries alone may nearly reach the limit, and emptying the table would not free them.
@@ -393,6 +427,7 @@ final class AggregationTable {
 
     private void grow() {
         long[] old = entries;
+        version++;
         entries = new long[old.length * 2];
         mask = 2 * mask + 1;
         groups = Arrays.copyOf(groups, capacity());
@@ -427,15 +462,17 @@ final class AggregationTable {
             if ((group & (AHEAD - 1)) == 0) {
                 touched = touchEntries(group, Math.min(group + AHEAD, size));
             }
+            int entry = groups[group];
             for (boolean hasMore = true; hasMore; ) {
-                hasMore = AggregatingCollector.encode(states, entries, groups[group] + TAIL + tailLength, encoded);
-                out.add(keyArray(group), keyOffset(group), length(group), encoded.bytes(), 0, encoded.length());
+                hasMore = AggregatingCollector.encode(states, entries, entry + TAIL + tailLength, encoded);
+                out.add(keyArray(entry), keyOffset(entry), length(entry), encoded.bytes(), 0, encoded.length());
             }
         }
         if (size > 0) {
             Arrays.fill(entries, 0);
         }
         size = 0;
+        version++;
         arenaLength = 0;
         states.clear();
     }
@@ -461,8 +498,7 @@ final class AggregationTable {
      * Returns the array that holds a key: the arena for a long key, or {@code inline} after copying a short key into
      * it.
      */
-    private byte[] keyArray(int group) {
-        int entry = groups[group];
+    private byte[] keyArray(int entry) {
         if (isLong(entries[entry + 1])) {
             return arena;
         }
@@ -474,19 +510,19 @@ final class AggregationTable {
         return inline;
     }
 
-    private int keyOffset(int group) {
-        long second = entries[groups[group] + 1];
+    private int keyOffset(int entry) {
+        long second = entries[entry + 1];
         return isLong(second) ? arenaOffset(second) : 0;
     }
 
     /** Returns the length of a key in bytes. */
-    int length(int group) {
-        long second = entries[groups[group] + 1];
+    int length(int entry) {
+        long second = entries[entry + 1];
         return isLong(second) ? arenaKeyLength(second) : (int) (second & 0xff) - 1;
     }
 
-    /** Describes the key of a group for a message. */
-    String keyText(Type<Object> keys, int group) {
-        return KeyText.of(keys, keyArray(group), keyOffset(group), length(group));
+    /** Describes the key of a resolved row for a message. */
+    String keyText(Type<Object> keys, int row) {
+        return KeyText.of(keys, keyArray(found[row]), keyOffset(found[row]), length(found[row]));
     }
 }

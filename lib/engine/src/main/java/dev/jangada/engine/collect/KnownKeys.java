@@ -23,9 +23,6 @@ final class KnownKeys {
     /** With more keys, the objects no longer stay in the processor's cache, and the encoded keys are found faster. */
     static final int MAX_KEYS = 1 << 11;
 
-    /** Bounds the memory of the objects. */
-    private static final int MAX_KEY_BYTES = 1 << 9;
-
     private static final int SLOT_BITS = 13;
     private static final int MAX_PROBES = 32;
 
@@ -92,7 +89,7 @@ final class KnownKeys {
     /** Returns whether a key with an encoding of {@code length} bytes can be remembered. */
     static boolean accepts(@Nullable Object key, int length) {
         Object content = key instanceof Optional<?> maybe ? maybe.orElse(null) : key;
-        return length <= MAX_KEY_BYTES && (content == null || IS_PLAIN.get(content.getClass()));
+        return length <= AggregationTable.MAX_KNOWN_KEY_BYTES && (content == null || IS_PLAIN.get(content.getClass()));
     }
 
     /** Remembers the group of an {@linkplain #accepts accepted} key, unless its search would be too long. */

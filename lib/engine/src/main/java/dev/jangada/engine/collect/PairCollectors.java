@@ -12,6 +12,9 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 
 /** Chooses the {@link PairCollector} for a shuffle. */
 public final class PairCollectors {
+    /** The buffers of an aggregation come on top of its hash table. Larger ones would only save a few copies. */
+    private static final long MAX_AGGREGATED_BYTES = 48L << 20;
+
     private PairCollectors() {}
 
     /** Returns the encoding in which the shuffle's collector expects pairs. */
@@ -43,10 +46,18 @@ public final class PairCollectors {
             PartitionBuffers buffers = new PartitionBuffers(
                     pieces == 1 ? partitioner : KeyPartitioner.byHash(partitions * pieces),
                     pieces,
-                    isAggregate ? Math.max(budget / 4, budget - AggregationTable.MAX_BYTES) : budget,
+                    isAggregate
+                            ? Math.min(MAX_AGGREGATED_BYTES, Math.max(budget / 4, budget - AggregationTable.MAX_BYTES))
+                            : budget,
                     environment.workDirectory(),
                     tally);
-            return isAggregate ? new AggregatingCollector(shuffle.spec(), buffers, tally) : buffers;
+            return isAggregate
+                    ? new AggregatingCollector(
+                            shuffle.spec(),
+                            buffers,
+                            tally,
+                            environment.skipMode().isOn())
+                    : buffers;
         }
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
         // A user's combiner may round or reorder. If it ran on spills, the output would depend on the budget.

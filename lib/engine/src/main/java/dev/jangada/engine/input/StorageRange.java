@@ -4,6 +4,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
+import dev.jangada.common.ExternalFile;
 import dev.jangada.common.InputNote;
 import dev.jangada.common.OutputNames;
 import dev.jangada.engine.task.CancellationCheck;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A format is user code and may catch or wrap exceptions. This class therefore records its first failure, and the
  * engine reports that failure regardless of what the format does.
  */
-public final class StorageRange implements InputRange, InputNote.Sink, Closeable {
+public final class StorageRange implements InputRange, InputNote.Sink, ExternalFile.Source, Closeable {
 
     /** How much of a bzip2 file a format sees when it decides whether the file has independent lines. */
     private static final int EXAMINED_BYTES = 128 << 10;
@@ -159,6 +160,11 @@ public final class StorageRange implements InputRange, InputNote.Sink, Closeable
         } catch (StorageException e) {
             throw record(e);
         }
+    }
+
+    @Override
+    public Optional<ExternalFile> external() {
+        return file.external();
     }
 
     @Override

@@ -12,10 +12,13 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.TableTypes;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,8 @@ final class FormatWriter implements Closeable {
 
     /** Opened by the first record, or by {@link #finish} if there is none. Null again once it is closed. */
     private WriteFormat.@Nullable Writer<Object> writer;
+
+    private Optional<byte[]> emptyFile = Optional.empty();
 
     FormatWriter(OutputSpec spec, Type<Object> type, PartStream.Target target) throws IOException {
         this.format = spec.format();
@@ -72,6 +77,7 @@ final class FormatWriter implements Closeable {
             WriteFormat.Writer<Object> open = writer();
             writer = null;
             open.close();
+            emptyFile = open instanceof RecordedTypes.Source source ? source.emptyFile() : Optional.empty();
             if (open instanceof RecordedTypes.Source source
                     && !source.recordedTypes().isEmpty()) {
                 tables.computeIfAbsent(TableTypes.tableOf(directory), absent -> new RecordedTypes())
@@ -83,6 +89,18 @@ final class FormatWriter implements Closeable {
             throw explain(e);
         }
         part.checkNotFailed();
+    }
+
+    /** Returns a file with the columns of the finished one, and no rows. */
+    byte[] sample() throws IOException, TaskException {
+        if (emptyFile.isPresent()) {
+            return emptyFile.get();
+        }
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (FormatWriter empty = new FormatWriter(OutputSpec.directory(format), type, file::write)) {
+            empty.finish("", new HashMap<>());
+        }
+        return file.toByteArray();
     }
 
     private WriteFormat.Writer<Object> writer() throws IOException {

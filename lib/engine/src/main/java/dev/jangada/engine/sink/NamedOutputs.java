@@ -12,6 +12,7 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.support.TableTypes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ final class NamedOutputs implements Closeable {
     private final Map<String, RecordedTypes> tables;
     private final Map<String, OutputBuffer> outputs = new HashMap<>();
     private final Set<String> directories = new HashSet<>();
+    private final Set<String> replacedTables = new HashSet<>();
+    private final Map<String, byte[]> samples = new HashMap<>();
     /** The output of the current record. */
     private OutputBuffer current = new OutputBuffer("");
 
@@ -83,6 +86,7 @@ final class NamedOutputs implements Closeable {
      */
     void declare(List<SinkNode> sinks, boolean isFirst) {
         declared = sinks;
+        sinks.forEach(each -> each.replaced().ifPresent(table -> replacedTables.add(table.name())));
         isFirstTask = isFirst;
     }
 
@@ -122,6 +126,10 @@ final class NamedOutputs implements Closeable {
     private void finishFormat() throws IOException, TaskException {
         if (formatWriter != null) {
             formatWriter.finish(OutputNames.directory(current.name), tables);
+            String table = TableTypes.tableOf(OutputNames.directory(current.name));
+            if (replacedTables.contains(table) && !samples.containsKey(table)) {
+                samples.put(table, formatWriter.sample());
+            }
             formatWriter = null;
             count(current.name, sink.output(), current.records);
             current.records = 0;
@@ -207,7 +215,10 @@ final class NamedOutputs implements Closeable {
             String name = each.name()
                     .or(() -> each.table().filter(directory -> isTable))
                     .orElse(null);
-            if (isFirstTask && name != null && !outputs.containsKey(name)) {
+            if (isFirstTask
+                    && name != null
+                    && !outputs.containsKey(name)
+                    && each.replaced().isEmpty()) {
                 OutputSpec whole = each.output().with(each.output().format().withoutDirectories());
                 try (FormatWriter empty =
                         new FormatWriter(whole, each.types().orElseThrow().valueType(), target(name, each.output()))) {
@@ -217,6 +228,11 @@ final class NamedOutputs implements Closeable {
             }
         }
         return files.commit();
+    }
+
+    /** Returns a file without rows for each table of which this task has written a partition to replace. */
+    Map<String, byte[]> samples() {
+        return samples;
     }
 
     @Override

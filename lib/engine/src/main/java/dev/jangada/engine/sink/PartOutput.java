@@ -23,6 +23,7 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.support.TableTypes;
+import dev.jangada.storage.table.TableSamples;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
@@ -193,6 +194,7 @@ public final class PartOutput implements Closeable {
         PartSummary summary;
         if (namedOutputs != null) {
             summary = namedOutputs.commit();
+            TableSamples.store(area, summary, namedOutputs.samples());
         } else if (table != null) {
             summary = table.commit();
         } else if (part != null) {

@@ -1,16 +1,14 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.Type;
 import dev.jangada.common.KeyBytes;
-import java.util.function.Predicate;
+import dev.jangada.planner.graph.StepResults;
 
 /**
  * A set of encoded keys that may report keys that were never added. All bits of a key are in one {@code long}, so a
  * test costs one cache miss (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007). With
  * 10 bits for each key, about 2% of the absent keys pass. One thread adds the keys. After that, tasks share the filter.
  */
-final class BloomFilter {
+final class BloomFilter implements StepResults.KeyFilter {
     private static final int BITS_SET_PER_KEY = 4;
     private static final int BIT_INDEX_SIZE = 6;
 
@@ -26,15 +24,10 @@ final class BloomFilter {
         words[word(hash)] |= bits(hash);
     }
 
-    /** Returns a test for one thread, which encodes keys with the given type. */
-    Predicate<Object> view(Type<Object> keyType) {
-        ByteSink encoded = new ByteSink(64);
-        return key -> {
-            encoded.clear();
-            keyType.encode(key, encoded);
-            long hash = KeyBytes.hash(encoded.bytes(), 0, encoded.length());
-            return (~words[word(hash)] & bits(hash)) == 0;
-        };
+    @Override
+    public boolean mayOccur(byte[] key, int offset, int length) {
+        long hash = KeyBytes.hash(key, offset, length);
+        return (~words[word(hash)] & bits(hash)) == 0;
     }
 
     private int word(long hash) {

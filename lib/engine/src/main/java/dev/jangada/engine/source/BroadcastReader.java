@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,9 +115,8 @@ public final class BroadcastReader implements StepResults {
     }
 
     @Override
-    public Predicate<Object> keyFilter(ShuffledSide side, long bytes) {
-        return shared(side, BloomFilter.class, () -> new ShuffledSideReader(environment).filter(side, bytes))
-                .view(side.types().keyType().orElseThrow());
+    public KeyFilter keyFilter(ShuffledSide side, long bytes) {
+        return shared(side, BloomFilter.class, () -> new ShuffledSideReader(environment).filter(side, bytes));
     }
 
     private <T> T shared(ShuffledSide side, Class<T> type, StepCache.Loader<T> loader) {

@@ -153,14 +153,22 @@ public final class JoinHashTable {
         }
 
         @Override
-        public void setKey(int index, Object key) {
-            keys.truncate(starts[index]);
-            keyType.encode(key, keys);
-            starts[index + 1] = keys.length();
+        public Type<Object> keyType() {
+            return keyType;
+        }
+
+        @Override
+        public ByteSink key(int index) {
+            if (index == 0) {
+                keys.clear();
+            }
+            starts[index] = keys.length();
+            return keys;
         }
 
         @Override
         public void lookUp(int count) {
+            starts[count] = keys.length();
             for (int i = 0; i < count; i++) {
                 hashes[i] = KeyBytes.hash(keys.bytes(), starts[i], starts[i + 1] - starts[i]);
                 found[i] = homeSlot(hashes[i]);
@@ -194,9 +202,13 @@ public final class JoinHashTable {
         }
 
         @Override
-        public List<Object> values(int index, int limit) {
-            int last = slots[found[index]] & positionMask;
-            if (last == 0) {
+        public int match(int index) {
+            return slots[found[index]] & positionMask;
+        }
+
+        @Override
+        public List<Object> values(int last, int limit) {
+            if (last == NO_MATCH) {
                 return List.of();
             }
             return limit == 1 || previous(pairs.bytes(), last - 1) == 0 ? List.of(decode(last)) : all(last, limit);

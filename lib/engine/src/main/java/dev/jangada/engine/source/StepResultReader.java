@@ -5,6 +5,7 @@ import dev.jangada.common.type.ElementTypes;
 import dev.jangada.engine.group.Grouper;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.RecordRange;
 import dev.jangada.engine.run.StoredLocation;
 import dev.jangada.engine.shuffle.ResultSegments;
 import dev.jangada.engine.task.CounterTally;
@@ -18,6 +19,7 @@ import dev.jangada.planner.transform.Pair;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -28,9 +30,10 @@ final class StepResultReader extends RecordReader {
     private final Type.@Nullable Decoder<Object> keys;
     private final Type.Decoder<Object> values;
     private final Grouper grouper;
-    private final RecordCursor cursor;
+    private final Iterator<RecordCursor> laterParts;
     private final boolean hasLocations;
-    private final StoredLocation location = new StoredLocation();
+    private RecordCursor cursor;
+    private StoredLocation location = new StoredLocation();
     private long count;
     private long bytes;
 
@@ -40,12 +43,13 @@ final class StepResultReader extends RecordReader {
     private boolean isAtBoundary;
     private byte @Nullable [] mark;
 
-    private StepResultReader(ElementTypes types, RecordCursor cursor, Grouper grouper) {
+    private StepResultReader(ElementTypes types, List<RecordCursor> parts, Grouper grouper) {
         this.keys = types.keyType().map(TypedValues::copyingDecoder).orElse(null);
         this.values = TypedValues.copyingDecoder(types.valueType());
         this.hasLocations = types.hasLocations();
         this.grouper = grouper;
-        this.cursor = cursor;
+        this.laterParts = parts.iterator();
+        this.cursor = laterParts.next();
     }
 
     /** Opens a part, and fetches it if it is on another worker. */
@@ -63,9 +67,12 @@ final class StepResultReader extends RecordReader {
         Grouper grouper = new Grouper(environment, new CounterTally());
         try {
             ResultSegments segments = grouper.own(ResultSegments.open(parts, environment));
-            RecordCursor cursor =
-                    result.isSorted() ? grouper.sorted(segments.parts().get(0)) : grouper.own(segments.records());
-            return new StepResultReader(result.types(), cursor, grouper);
+            List<RecordCursor> cursors = result.isSorted()
+                    ? List.of(grouper.sorted(segments.parts().get(0)))
+                    : segments.parts().stream()
+                            .map(part -> grouper.own(RecordRange.open(part)))
+                            .toList();
+            return new StepResultReader(result.types(), cursors, grouper);
         } catch (Throwable e) {
             grouper.close();
             throw e;
@@ -74,10 +81,10 @@ final class StepResultReader extends RecordReader {
 
     @Override
     public boolean next() throws IOException, TaskException {
-        boolean isThere = !isAtBoundary && cursor.advance();
+        boolean isThere = !isAtBoundary && advance();
         while (isThere && hasLocations && !location.read(cursor)) {
             mark = Arrays.copyOfRange(cursor.bytes(), cursor.keyOffset(), cursor.keyOffset() + cursor.keyLength());
-            isThere = !readsUnits && cursor.advance();
+            isThere = !readsUnits && advance();
         }
         isThere = isThere && (!hasLocations || cursor.advance());
         isAtBoundary = !isThere && readsUnits;
@@ -86,6 +93,18 @@ final class StepResultReader extends RecordReader {
             bytes += (long) cursor.keyLength() + cursor.valueLength();
         }
         return isThere;
+    }
+
+    /** Moves to the next stored record. The locations of each part start from zero. */
+    private boolean advance() throws IOException, TaskException {
+        while (!cursor.advance()) {
+            if (!laterParts.hasNext()) {
+                return false;
+            }
+            cursor = laterParts.next();
+            location = new StoredLocation();
+        }
+        return true;
     }
 
     /** Skips the rest of the current unit, and returns the identity of the next one, or empty at the end. */

@@ -8,6 +8,10 @@ public enum Counter {
     MAP_INPUT_BYTES("map.input.bytes"),
     /** Records that map tasks took from batches of column vectors, instead of one at a time. */
     MAP_BATCHED_RECORDS("map.batched.records"),
+    /** Records that map tasks created from batches of column vectors. */
+    MAP_BUILT_RECORDS("jangada.map.built.records"),
+    /** Values of Parquet columns that map tasks converted because an operator asked for them. */
+    MAP_LATE_VALUES("jangada.map.late.values"),
     /** Pairs emitted by map functions, or records in a map-only job. */
     MAP_OUTPUT_RECORDS("map.output.records"),
     /** Encoded size of the map output. */

@@ -15,6 +15,7 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.PairObjectEmitter;
 import dev.jangada.planner.transform.Throwables;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the pairs that user code emits and passes them to a consumer. Owned by the task's thread. */
@@ -147,6 +148,27 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         this.context = context;
         this.cancellation = cancellation;
         this.latch = latch;
+    }
+
+    /** Returns what receives the pairs. */
+    public PairConsumer consumer() {
+        return consumer;
+    }
+
+    public Type<Object> keyType() {
+        return keyType;
+    }
+
+    /** Returns the type of the values if the consumer takes their encodings. */
+    public Optional<Type<Object>> encodedValueType() {
+        return mode == ValueMode.ENCODED ? Optional.of(valueType) : Optional.empty();
+    }
+
+    /** Counts pairs that have reached an aggregation in another way, given the size of their keys. */
+    public void countAggregated(int pairs, long keyBytes) throws TaskException {
+        records += pairs;
+        bytes += keyBytes + (long) pairs * (mode == ValueMode.OBJECT ? objectBytes : Long.BYTES);
+        cancellation.check(bytes);
     }
 
     /** Returns the number of emitted pairs. */
@@ -351,7 +373,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         }
     }
 
-    private void takeEncoded(byte[] key, int offset, int length, byte[] value, int valueOffset, int valueLength) {
+    /** Passes an encoded pair to the consumer. */
+    public final void takeEncoded(byte[] key, int offset, int length, byte[] value, int valueOffset, int valueLength) {
         try {
             consumer.add(key, offset, length, value, valueOffset, valueLength);
             count((long) length + valueLength);

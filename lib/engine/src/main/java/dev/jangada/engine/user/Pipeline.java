@@ -18,6 +18,7 @@ import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public final class Pipeline implements AutoCloseable {
 
     /** In the order in which records flow. */
     private final Deque<BatchingOperator> batching = new ArrayDeque<>();
+
+    /** The operator of each transform, and then the end of the chain. */
+    private final List<Operator<Object, Object>> chain = new ArrayList<>();
 
     private @Nullable LimitOperator limit;
 
@@ -70,6 +74,7 @@ public final class Pipeline implements AutoCloseable {
                 (int) transforms.stream().takeWhile(Transform::keepsLocation).count();
         TaskContext unlocated = new UnlocatedTaskContext(context);
         Operator<Object, Object> next = transforms.isEmpty() ? sink : RequireValueStage.before(sink);
+        chain.add(next);
         for (int i = transforms.size() - 1; i >= 0; i--) {
             TaskContext own = i <= lastLocated ? context : unlocated;
             Operator<Object, Object> operator = operators.create(transforms.get(i), next);
@@ -84,9 +89,15 @@ public final class Pipeline implements AutoCloseable {
                 limit = found;
             }
             next = operator;
+            chain.add(0, operator);
         }
         latch.check();
         return next;
+    }
+
+    /** Returns the open operator that receives the records after a number of transforms. */
+    public Operator<Object, Object> operatorAfter(int count) {
+        return chain.get(count);
     }
 
     /**

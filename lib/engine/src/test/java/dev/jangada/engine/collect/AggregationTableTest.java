@@ -30,7 +30,8 @@ class AggregationTableTest {
 
     private boolean add(AggregationTable table, byte[] key, int length, long value) throws Exception {
         sums.stage(value, table.nextRow());
-        return table.add(key, 0, length) || table.flush();
+        table.add(key, 0, length);
+        return table.nextRow() < GroupStates.BATCH || table.flush();
     }
 
     /** Returns keys that differ only in length, in a trailing zero, or beyond the inline bytes of an entry. */

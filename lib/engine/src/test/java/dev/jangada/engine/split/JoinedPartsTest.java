@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.type.Type;
 import dev.jangada.engine.LocalJob;
 import dev.jangada.engine.input.Split;
 import dev.jangada.storage.memory.InMemoryStorage;
@@ -71,6 +72,15 @@ class JoinedPartsTest {
         assertThat(storage.parts().values())
                 .allSatisfy(
                         bytes -> assertThat(new String(bytes, UTF_8).lines()).hasSizeLessThan(400));
+    }
+
+    @Test
+    void recordsOfJoinedPartsKeepTheirLocations() throws Exception {
+        run(job -> splitAndUnite(splitAndUnite(job.generate(40), 2), 3)
+                .flatMap(Type.LONG, (n, out) -> out.emit(n - out.context().offset()))
+                .writeText());
+
+        assertThat(output()).hasSize(40).containsOnly(2L);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.jangada.planner.aggregate;
 import dev.jangada.api.text.ByteSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,25 @@ abstract class Accumulator {
     /** The estimated memory of {@link #objects}. */
     long objectBytes;
 
+    /** The row at which {@link #update} has called a function that failed, or -1. */
+    int failedRow = -1;
+
     Accumulator(int width) {
         this.width = width;
     }
 
     /** Notes the value of a row. Null stands for a row that the aggregate leaves out. */
     abstract void stage(int row, @Nullable Object value);
+
+    /** Returns whether a batch may have more than one row. */
+    boolean takesBatches() {
+        return true;
+    }
+
+    /** Returns the form in which {@link NumberAccumulator#words} holds the values of a primitive class, if it can. */
+    Optional<NumberAccumulator.WordForm> wordForm(Class<?> primitive) {
+        return Optional.empty();
+    }
 
     /** Adds the value of each row to the state at {@code groups[row] + offset}. */
     abstract void update(long[] states, int[] groups, int offset, int rows) throws Exception;

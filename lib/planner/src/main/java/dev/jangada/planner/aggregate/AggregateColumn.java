@@ -14,11 +14,13 @@ import dev.jangada.api.type.Type;
 import dev.jangada.planner.check.AggregateCheck;
 import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.types.FixedLengths;
 import dev.jangada.usercode.loader.Signatures;
 import java.math.BigDecimal;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -86,7 +88,7 @@ public record AggregateColumn(
         if ((kind == Kind.SUM || kind == Kind.AVERAGE) && !isNumeric(type) && !(type instanceof ErasedType)) {
             throw notNumbers(kind, type.name());
         }
-        return new AggregateColumn(kind, value, type, record -> true, declared instanceof ErasedType, null);
+        return new AggregateColumn(kind, value, type, KnownFunctions.ALWAYS, declared instanceof ErasedType, null);
     }
 
     /**
@@ -103,19 +105,19 @@ public record AggregateColumn(
         Custom custom = new Custom(
                 Signatures.raw(Signatures.declaredResult(function, "finish")),
                 defers -> new ObjectAccumulator.UserDefined(function, accumulators, check, typeOrNull(values), defers));
-        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, record -> true, false, custom);
+        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, KnownFunctions.ALWAYS, false, custom);
     }
 
     /** Creates an aggregate that merges the records themselves. */
     static AggregateColumn of(CheckedMerge merge, Type<Object> type) {
         Custom custom = new Custom(Object.class, defers -> new ObjectAccumulator.Merged(merge, type));
-        return new AggregateColumn(Kind.REDUCE, value -> value, type, record -> true, false, custom);
+        return new AggregateColumn(Kind.REDUCE, KnownFunctions.ITSELF, type, KnownFunctions.ALWAYS, false, custom);
     }
 
     /** Creates an aggregate whose result is a list of the largest or the smallest records. */
     static AggregateColumn top(int limit, Type<Object> type, boolean keepsLargest) {
         Custom custom = new Custom(List.class, defers -> new TopAccumulator(type, limit, keepsLargest));
-        return new AggregateColumn(Kind.TOP, value -> value, type, record -> true, false, custom);
+        return new AggregateColumn(Kind.TOP, KnownFunctions.ITSELF, type, KnownFunctions.ALWAYS, false, custom);
     }
 
     private static @Nullable Type<Object> typeOrNull(LazyType values) {
@@ -135,6 +137,25 @@ public record AggregateColumn(
                                     && (part.type().isEnum() || isImmutable(Type.of(part.type()))));
         }
         return !Set.of(Object.class, Utf8.class, byte[].class).contains(classOf(type));
+    }
+
+    /** Returns whether values of a type are small, and stay as they are. Many of them may then wait in a batch. */
+    static boolean canWait(@Nullable Type<?> type) {
+        return Optional.ofNullable(type)
+                .flatMap(EngineAccess::describe)
+                .filter(values -> values instanceof Description.Structure
+                        ? values.type().isRecord() && values.parts().stream().allMatch(AggregateColumn::isSmall)
+                        : isSmall(values))
+                .isPresent();
+    }
+
+    private static boolean isSmall(Description values) {
+        Class<?> boxed = values.boxed();
+        return values instanceof Description.Scalar
+                && (WHOLE.contains(boxed)
+                        || FLOATING.contains(boxed)
+                        || boxed == BigDecimal.class
+                        || Temporal.class.isAssignableFrom(boxed));
     }
 
     static JobDefinitionException notNumbers(Kind kind, String found) {
@@ -159,8 +180,14 @@ public record AggregateColumn(
     }
 
     AggregateColumn where(FilterFunction<Object> further) {
-        return new AggregateColumn(
-                kind, value, type, record -> condition.test(record) && further.test(record), true, custom);
+        FilterFunction<Object> both =
+                condition == KnownFunctions.ALWAYS ? further : record -> condition.test(record) && further.test(record);
+        return new AggregateColumn(kind, value, type, both, true, custom);
+    }
+
+    /** Returns this aggregate for groups that may have no values. */
+    AggregateColumn orEmpty() {
+        return new AggregateColumn(kind, value, type, condition, true, custom);
     }
 
     /** Returns this aggregate for records that are mixed with {@link DistinctMarker markers}, given its position. */

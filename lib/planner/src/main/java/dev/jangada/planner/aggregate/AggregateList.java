@@ -7,6 +7,7 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.usercode.loader.Signatures;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public record AggregateList<T>(List<AggregateColumn> columns, BooleanSupplier is
     private AggregateList<T> with(AggregateColumn.Kind kind, MapFunction<?, ?> value, LazyType type) {
         AggregateColumn column = AggregateColumn.of(kind, Erasure.erase(value), type.type());
         boolean isExtreme = kind == AggregateColumn.Kind.MIN || kind == AggregateColumn.Kind.MAX;
-        return with(isExtreme && !Signatures.returnsPrimitive(value) ? column.where(record -> true) : column);
+        return with(isExtreme && !Signatures.returnsPrimitive(value) ? column.orEmpty() : column);
     }
 
     private AggregateList<T> with(AggregateColumn column) {
@@ -47,7 +48,7 @@ public record AggregateList<T>(List<AggregateColumn> columns, BooleanSupplier is
 
     @Override
     public Aggregates<T> count() {
-        return with(AggregateColumn.Kind.COUNT, record -> true, LazyType.of(Type.LONG));
+        return with(AggregateColumn.Kind.COUNT, KnownFunctions.TRUE, LazyType.of(Type.LONG));
     }
 
     @Override

@@ -15,7 +15,7 @@ import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
-import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.KnownFunctions;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Throwables;
@@ -71,14 +71,14 @@ public final class Aggregation implements Type<Object> {
     /** Returns an aggregation that counts values without looking at them. */
     public static Aggregation ofCount() {
         return of(
-                AggregateColumn.of(AggregateColumn.Kind.COUNT, value -> true, Erasure.erase(Type.LONG)),
+                AggregateColumn.of(AggregateColumn.Kind.COUNT, KnownFunctions.TRUE, Erasure.erase(Type.LONG)),
                 Long.class,
                 true);
     }
 
     /** Returns an aggregation of plain values whose result has their class. An average is a {@code Double}. */
     public static Aggregation ofValues(AggregateColumn.Kind kind, Type<Object> type) {
-        AggregateColumn column = AggregateColumn.of(kind, FunctionResults::requireRecord, type);
+        AggregateColumn column = AggregateColumn.of(kind, KnownFunctions.REQUIRED, type);
         if (kind == AggregateColumn.Kind.AVERAGE) {
             Finisher average = (key, all) -> Optional.ofNullable(all.result(0, Double.class))
                     .orElseThrow(() -> new JobDefinitionException("all values are missing, so there is no average:"
@@ -89,7 +89,7 @@ public final class Aggregation implements Type<Object> {
         if (!(type instanceof ErasedType)) {
             return of(column, result, (Object) type == Type.LONG);
         }
-        AggregateColumn optionals = AggregateColumn.of(AggregateColumn.Kind.COUNT, value -> true, type)
+        AggregateColumn optionals = AggregateColumn.of(AggregateColumn.Kind.COUNT, KnownFunctions.TRUE, type)
                 .where(Optional.class::isInstance);
         Finisher finisher = (key, all) -> {
             Optional<Object> value =
@@ -104,13 +104,14 @@ public final class Aggregation implements Type<Object> {
      */
     public static Aggregation of(
             AggregateFunction<Object, Object, Object> function, LazyType values, BooleanSupplier isChecked) {
-        return of(AggregateColumn.of(function, value -> value, values, isChecked), Object.class, false);
+        return of(AggregateColumn.of(function, KnownFunctions.ITSELF, values, isChecked), Object.class, false);
     }
 
     /** Returns an aggregation whose result is the first value. */
     public static Aggregation ofFirst(Type<Object> values) {
         return of(
-                new AggregateColumn(AggregateColumn.Kind.FIRST, value -> value, values, value -> true, false, null),
+                new AggregateColumn(
+                        AggregateColumn.Kind.FIRST, KnownFunctions.ITSELF, values, KnownFunctions.ALWAYS, false, null),
                 Object.class,
                 false);
     }
@@ -157,9 +158,7 @@ public final class Aggregation implements Type<Object> {
     /** Returns an aggregation of all records, of which there may be none. */
     public static Aggregation ofAll(List<AggregateColumn> columns, RecordType<?> result) {
         return ofRecords(
-                Optional.empty(),
-                columns.stream().map(column -> column.where(record -> true)).toList(),
-                result);
+                Optional.empty(), columns.stream().map(AggregateColumn::orEmpty).toList(), result);
     }
 
     /** Returns an aggregation that adds records of numbers, component by component. */
@@ -195,7 +194,7 @@ public final class Aggregation implements Type<Object> {
             classes[i] = valueClass(components[keys + i]);
             if (components[keys + i].description() instanceof Description.Maybe
                     || ResultComponent.isBoxed(components[keys + i])) {
-                columns.set(i, columns.get(i).where(record -> true)); // All values may be null.
+                columns.set(i, columns.get(i).orEmpty()); // All values may be null.
             }
             if (!columns.get(i).fits(classes[i])) {
                 throw new JobDefinitionException("aggregate " + (i + 1) + " is the "
@@ -319,6 +318,11 @@ public final class Aggregation implements Type<Object> {
     /** Returns whether no function of the user merges partial results. Their size is then known, and nothing rounds. */
     public boolean isExact() {
         return columns.stream().noneMatch(AggregateColumn::isUserDefined);
+    }
+
+    /** Returns the aggregates. */
+    public List<AggregateColumn> columns() {
+        return columns;
     }
 
     /** Returns the number of aggregates. */

@@ -1,11 +1,17 @@
 package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.text.ByteSink;
+import dev.jangada.common.type.Selection;
+import dev.jangada.planner.transform.KnownFunctions;
+import dev.jangada.planner.transform.RowFunction;
 import dev.jangada.planner.transform.StageClasses;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +32,35 @@ public final class GroupStates {
     /** For each column, the index of its accumulator. If the column is counted, the count follows. */
     private final int[] firsts;
 
+    /** For each column, the count of its values. It has a state only if the column is counted. */
+    private final List<NumberAccumulator.Count> counts = new ArrayList<>();
+
     private final AccumulatorInput input;
     private final int batch;
+
+    /** Tells which tagged values cannot be among the best of their group. */
+    public interface Ranking {
+        /** Returns what is combined by exclusive or with the first 8 bytes of a tag, to give its <i>rank</i>. */
+        long rankMask();
+
+        /** Returns a number such that a value with a smaller rank would not change a state. */
+        long threshold(long[] states, int at);
+    }
+
+    /** Stages the values of one aggregate without records. */
+    public interface VectorInput {
+        /**
+         * Stages the selected rows at {@code count} indexes, from the row {@code at} of the batch on. If it fails, the
+         * selection has moved to the row that is to blame.
+         */
+        void stage(Selection selection, int from, int count, int at) throws Exception;
+    }
 
     /** Creates the accumulators. With {@code defers}, a user's aggregate keeps its only value instead of adding it. */
     GroupStates(List<AggregateColumn> columns, boolean defers) {
         this.columns = columns;
         this.firsts = new int[columns.size()];
         List<Accumulator> all = new ArrayList<>();
-        List<NumberAccumulator.Count> counts = new ArrayList<>();
         for (AggregateColumn column : columns) {
             firsts[counts.size()] = all.size();
             all.add(column.accumulator(defers));
@@ -61,7 +87,7 @@ public final class GroupStates {
         for (int i = 0; i < accumulators.length; i++) {
             offsets[i + 1] = offsets[i] + accumulators[i].width;
         }
-        this.batch = all.stream().anyMatch(ObjectAccumulator.class::isInstance) ? 1 : BATCH;
+        this.batch = all.stream().allMatch(Accumulator::takesBatches) ? BATCH : 1;
     }
 
     /** Returns the number of longs in the state of a group. */
@@ -77,6 +103,57 @@ public final class GroupStates {
     /** Calls the user's functions for a record, and notes their results. */
     public void stage(Object record, int row) throws Exception {
         input.stage(record, row);
+    }
+
+    /** Returns the input of an aggregate that includes all rows, and whose function returns a constant. */
+    public VectorInput constantInput(int aggregate, Object value) {
+        return accumulators[firsts[aggregate]] instanceof NumberAccumulator.Count count
+                ? (selection, from, rows, at) -> Arrays.fill(count.words, at, at + rows, 1)
+                : objectInput(aggregate, (vectors, row) -> value);
+    }
+
+    /** Returns the input of an aggregate that includes all rows, and whose function returns a column of a class. */
+    public VectorInput columnInput(int aggregate, int column, Class<?> type) {
+        Accumulator accumulator = accumulators[firsts[aggregate]];
+        Optional<NumberAccumulator.WordForm> form = type.isPrimitive() ? accumulator.wordForm(type) : Optional.empty();
+        if (form.isEmpty()) {
+            return objectInput(aggregate, (vectors, row) -> vectors.get(column, row));
+        }
+        long[] ones = counts.get(aggregate).words;
+        return (selection, from, rows, at) -> {
+            ((NumberAccumulator) accumulator)
+                    .stage(form.get(), selection.vectors().words(column), selection.rows(), from, rows, at);
+            Arrays.fill(ones, at, at + rows, 1);
+        };
+    }
+
+    private VectorInput objectInput(int aggregate, RowFunction value) {
+        AccumulatorInput stage = StageClasses.create(
+                AccumulateStage.class,
+                KnownFunctions.ALWAYS,
+                KnownFunctions.ITSELF,
+                accumulators[firsts[aggregate]],
+                counts.get(aggregate),
+                columns.get(aggregate).skipsMissing(),
+                AccumulatorInput.NONE);
+        return StageClasses.create(RowsStage.class, value, stage, false);
+    }
+
+    /** Returns the input of all aggregates. It fails for a value that is null, as an emitter does. */
+    public VectorInput valueInput(RowFunction value) {
+        return StageClasses.create(RowsStage.class, value, input, true);
+    }
+
+    /** Returns the ranking if the only aggregate keeps the best values. */
+    public Optional<Ranking> ranking() {
+        return accumulators.length == 1 && accumulators[0] instanceof Ranking ranking
+                ? Optional.of(ranking)
+                : Optional.empty();
+    }
+
+    /** Returns the row for which {@link #update} has failed, or -1 if it is not known. */
+    public int failedRow() {
+        return Stream.of(accumulators).mapToInt(each -> each.failedRow).max().orElse(-1);
     }
 
     /** Returns the array in which the rows are staged if the aggregation {@link Aggregation#takesLongs takes longs}. */

@@ -1,7 +1,9 @@
 package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.codec.ColumnVectors;
 import dev.jangada.api.internal.codec.ExactAccumulator;
+import dev.jangada.api.internal.codec.OrderedNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.common.KeyBytes;
@@ -10,6 +12,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An accumulator of numbers. Its result is exact, so it does not depend on the order or the grouping of the values. */
@@ -17,8 +20,36 @@ abstract class NumberAccumulator extends Accumulator {
     /** The staged values, in a form that each subclass defines. A whole number is staged as it is. */
     final long[] words = new long[GroupStates.BATCH];
 
+    /** How a word of {@link ColumnVectors} becomes one of {@link #words}. */
+    enum WordForm {
+        SAME,
+        ONE,
+        ORDERED_DOUBLE
+    }
+
     NumberAccumulator(int width) {
         super(width);
+    }
+
+    /** Stages the words of some rows of a vector, from the row {@code at} of the batch on. */
+    final void stage(WordForm form, long[] vector, int[] rows, int from, int count, int at) {
+        if (form == WordForm.ONE) {
+            Arrays.fill(words, at, at + count, 1);
+            return;
+        } else if (rows[from + count - 1] - rows[from] == count - 1) {
+            System.arraycopy(vector, rows[from], words, at, count);
+        } else {
+            for (int i = 0; i < count; i++) {
+                words[at + i] = vector[rows[from + i]];
+            }
+        }
+        for (int row = at; form == WordForm.ORDERED_DOUBLE && row < at + count; row++) {
+            words[row] = OrderedNumbers.asLong(Double.longBitsToDouble(words[row]));
+        }
+    }
+
+    private static boolean isWhole(Class<?> primitive) {
+        return primitive == long.class || primitive == int.class || primitive == short.class || primitive == byte.class;
     }
 
     private static Object narrow(long number, Class<?> component) {
@@ -66,6 +97,11 @@ abstract class NumberAccumulator extends Accumulator {
         }
 
         @Override
+        Optional<WordForm> wordForm(Class<?> primitive) {
+            return Optional.of(WordForm.ONE);
+        }
+
+        @Override
         void update(long[] states, int[] groups, int offset, int rows) {
             for (int row = 0; row < rows; row++) {
                 states[groups[row] + offset] += words[row];
@@ -102,6 +138,11 @@ abstract class NumberAccumulator extends Accumulator {
         @Override
         void stage(int row, @Nullable Object value) {
             words[row] = value == null ? 0 : ((Number) value).longValue();
+        }
+
+        @Override
+        Optional<WordForm> wordForm(Class<?> primitive) {
+            return Optional.of(WordForm.SAME).filter(form -> isWhole(primitive));
         }
 
         @Override
@@ -247,6 +288,11 @@ abstract class NumberAccumulator extends Accumulator {
         @Override
         void stage(int row, @Nullable Object value) {
             words[row] = value == null ? 0 : Double.doubleToRawLongBits(((Number) value).doubleValue());
+        }
+
+        @Override
+        Optional<WordForm> wordForm(Class<?> primitive) {
+            return Optional.of(WordForm.SAME).filter(form -> primitive == double.class || primitive == float.class);
         }
 
         @Override
@@ -461,6 +507,13 @@ abstract class NumberAccumulator extends Accumulator {
                 word = KeyBytes.fullWord(scratch.bytes(), 0);
             }
             words[row] = word ^ Long.MIN_VALUE;
+        }
+
+        @Override
+        Optional<WordForm> wordForm(Class<?> primitive) {
+            return (Object) type == Type.DOUBLE
+                    ? Optional.of(WordForm.ORDERED_DOUBLE).filter(form -> primitive == double.class)
+                    : Optional.of(WordForm.SAME).filter(form -> isWhole(primitive));
         }
 
         @Override

@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An accumulator whose state is an object. A value may be a view that expires with its record, so a batch has only one
- * row.
+ * An accumulator whose state is an object. A value may be large, or a view that expires with its record. A batch has
+ * only one row, unless the type of the values rules that out.
  */
 abstract class ObjectAccumulator extends Accumulator {
     /** The memory of a small object and of the reference to it. */
@@ -27,27 +27,53 @@ abstract class ObjectAccumulator extends Accumulator {
     final Type<Object> type;
     final ByteSink scratch = new ByteSink(32);
     private final Type.Decoder<Object> decoder;
-    private @Nullable Object staged;
+    private final @Nullable Object[] staged;
     private long added;
 
-    ObjectAccumulator(int width, Type<Object> type) {
+    /** Assigned so that the JIT compiler does not remove the prefetching loads. */
+    @SuppressWarnings("UnusedVariable")
+    private int touched;
+
+    ObjectAccumulator(int width, Type<Object> type, @Nullable Type<Object> values) {
         super(width);
+        this.staged = new Object[AggregateColumn.canWait(values) ? GroupStates.BATCH : 1];
         this.type = type;
         this.decoder = type.decoder();
     }
 
     abstract void add(long[] states, int at, Object value) throws Exception;
 
+    /** Returns the object that {@link #add} will read, or null. */
+    @Nullable
+    Object current(long[] states, int at) {
+        return null;
+    }
+
     @Override
     final void stage(int row, @Nullable Object value) {
-        staged = value;
+        staged[row] = value;
+    }
+
+    @Override
+    final boolean takesBatches() {
+        return staged.length > 1;
     }
 
     @Override
     final void update(long[] states, int[] groups, int offset, int rows) throws Exception {
-        if (rows > 0 && staged != null) {
-            add(states, groups[0] + offset, staged);
+        int sum = 0;
+        for (int row = 0; rows > 1 && row < rows; row++) { // The cache misses of these loads overlap.
+            sum += current(states, groups[row] + offset) instanceof String ? 1 : 0;
         }
+        touched = sum;
+        for (int row = 0; row < rows; row++) {
+            Object value = staged[row];
+            if (value != null) {
+                failedRow = row;
+                add(states, groups[row] + offset, value);
+            }
+        }
+        failedRow = -1;
     }
 
     final byte[] encode(Type<Object> encoding, Object value) {
@@ -90,7 +116,7 @@ abstract class ObjectAccumulator extends Accumulator {
          * first.
          */
         Extreme(Type<Object> type, int direction) {
-            super(2, type);
+            super(2, type, type);
             this.direction = direction;
             this.keyType = direction == 0 ? type : type.asKey();
         }
@@ -167,7 +193,7 @@ abstract class ObjectAccumulator extends Accumulator {
         private final boolean isImmutable;
 
         Merged(CheckedMerge function, Type<Object> type) {
-            super(2, type);
+            super(2, type, type);
             this.function = function;
             this.isImmutable = AggregateColumn.isImmutable(type);
         }
@@ -177,6 +203,12 @@ abstract class ObjectAccumulator extends Accumulator {
         void add(long[] states, int at, Object value) throws Exception {
             addCopy(states, at, isImmutable ? value : decode(encode(type, value)));
             measure(UnaryOperator.identity());
+        }
+
+        @Override
+        @Nullable
+        Object current(long[] states, int at) {
+            return states[at] == 0 ? null : get(states[at]);
         }
 
         private void addCopy(long[] states, int at, Object value) throws Exception {
@@ -246,7 +278,7 @@ abstract class ObjectAccumulator extends Accumulator {
                 AggregateCheck check,
                 @Nullable Type<Object> values,
                 boolean defers) {
-            super(1, type);
+            super(1, type, values);
             this.function = function;
             this.check = check;
             this.values = values;
@@ -260,6 +292,12 @@ abstract class ObjectAccumulator extends Accumulator {
             }
             addTo(cell(states, at), value);
             measure(cell -> ((Cell) cell).content);
+        }
+
+        @Override
+        @Nullable
+        Object current(long[] states, int at) {
+            return states[at] == 0 ? null : ((Cell) get(states[at])).content;
         }
 
         private boolean defer(long[] states, int at, Object value) {

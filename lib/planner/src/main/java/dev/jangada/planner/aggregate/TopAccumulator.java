@@ -15,7 +15,7 @@ import java.util.Arrays;
  * element of a heap has the first word of its rank. Most values are dropped by a comparison with the word of the worst,
  * before they are encoded.
  */
-final class TopAccumulator extends ObjectAccumulator {
+final class TopAccumulator extends ObjectAccumulator implements GroupStates.Ranking {
     /** A partial result ends after this size, so that a reduce task needs little memory for each of its inputs. */
     private static final int PARTIAL_BYTES = 64 << 10;
 
@@ -45,7 +45,7 @@ final class TopAccumulator extends ObjectAccumulator {
     private long garbageBytes;
 
     TopAccumulator(Type<Object> values, int limit, boolean keepsLargest) {
-        super(3, (Object) values instanceof TaggedValue.ValueType tagged ? tagged.values() : values);
+        super(3, (Object) values instanceof TaggedValue.ValueType tagged ? tagged.values() : values, values);
         this.isTagged = (Object) values instanceof TaggedValue.ValueType;
         this.limit = limit;
         this.direction = keepsLargest ? 1 : -1;
@@ -58,7 +58,7 @@ final class TopAccumulator extends ObjectAccumulator {
         if (value instanceof TaggedValue tagged) {
             tag = tagged.tag();
             content = tagged.value();
-            if (states[at + SIZE] == limit && word(tag.bytes(), tag.offset(), tag.length()) < states[at + WORST]) {
+            if (word(tag.bytes(), tag.offset(), tag.length()) < threshold(states, at)) {
                 return;
             }
         }
@@ -73,7 +73,17 @@ final class TopAccumulator extends ObjectAccumulator {
 
     /** Returns a number that is at least as large for a better rank. */
     private long word(byte[] rank, int offset, int length) {
-        return KeyBytes.word(rank, offset, length) ^ (direction >> 1) ^ Long.MIN_VALUE;
+        return KeyBytes.word(rank, offset, length) ^ rankMask();
+    }
+
+    @Override
+    public long rankMask() {
+        return (direction >> 1) ^ Long.MIN_VALUE;
+    }
+
+    @Override
+    public long threshold(long[] states, int at) {
+        return states[at + SIZE] == limit ? states[at + WORST] : Long.MIN_VALUE;
     }
 
     /** Completes the last entry, and adds it to a heap or removes it. */

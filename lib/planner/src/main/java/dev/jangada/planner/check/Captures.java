@@ -37,6 +37,15 @@ public final class Captures {
     /** The classes in which we keep functions, apart from records and lambdas. */
     private static final Pattern HOLDERS = Pattern.compile(".*\\.planner\\.(aggregate|check)\\..*|java.util.Optional");
 
+    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            return new Kind(
+                    OURS.matcher(type.getName()).matches() || type == Optional.class,
+                    HOLDERS.matcher(type.getName()).matches());
+        }
+    };
+
     private static final int MAX_SHARED = 100_000;
 
     /** The identity hashes of the thread-safe containers that definitions in this JVM have captured. */
@@ -56,6 +65,8 @@ public final class Captures {
      */
     private record Capture(
             Object function, List<?> constants, Set<?> contents, CallSite call, List<Object> functionsWithContents) {}
+
+    private record Kind(boolean isOurs, boolean isHolder) {}
 
     /** Checks the functions of the nodes that were added since the last call. */
     public void check(NodeTable nodes) {
@@ -81,14 +92,12 @@ public final class Captures {
         if (value == null || value instanceof Node || depth > MAX_DEPTH || !visited.add(value)) {
             return;
         }
-        String name = value.getClass().getName();
-        boolean isOurs = OURS.matcher(name).matches() || value instanceof Optional<?>;
+        Kind kind = KINDS.get(value.getClass());
+        boolean isOurs = kind.isOurs();
         try {
             if (value instanceof List<?> all) {
                 all.stream().limit(Copies.MAX_ELEMENTS).forEach(each -> visit(each, call, depth + 1));
-            } else if (isFunction(value)
-                    || (isOurs && value instanceof Record)
-                    || HOLDERS.matcher(name).matches()) {
+            } else if (isFunction(value) || (isOurs && value instanceof Record) || kind.isHolder()) {
                 for (Object field : Copies.fields(value)) {
                     if (isOurs || field == null || isFunction(field)) {
                         visit(field, call, depth + 1);

@@ -64,6 +64,28 @@ final class Copies {
     private static final Pattern LOGGER = Pattern.compile(
             "(org\\.slf4j|ch\\.qos|org\\.apache\\.log\\w+|java\\.util\\.logging|sun|jdk)\\..*Logger\\w*");
 
+    private static final ClassValue<Traits> TRAITS = new ClassValue<>() {
+        @Override
+        protected Traits computeValue(Class<?> type) {
+            return new Traits(
+                    IMMUTABLE.matcher(type.getName()).matches(),
+                    LOGGER.matcher(type.getName()).matches());
+        }
+    };
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                    .toList();
+        }
+    };
+
+    /** What the name of a class says. */
+    private record Traits(boolean isImmutable, boolean isLogger) {}
+
     /** The constants that were copied. They describe the originals, and are equal if those have equal contents. */
     final List<Part> parts = new ArrayList<>();
 
@@ -164,7 +186,7 @@ final class Copies {
             return new SimpleEntry<>(copy(entry.getKey(), path, depth + 1), copy(entry.getValue(), ~path, depth + 1));
         } else if (value instanceof Record || value.getClass().isHidden() || isStateless(value)) {
             return construct(value, path, depth + 1);
-        } else if (LOGGER.matcher(value.getClass().getName()).matches()) {
+        } else if (isLogger(value)) {
             return value;
         } else if (!containers.containsKey(value) && hasOwnFields(value.getClass(), isOwn)) {
             copyFields(value, path, depth + 1);
@@ -179,7 +201,11 @@ final class Copies {
         return value == null
                 || value instanceof Enum<?>
                 || value instanceof Charset
-                || IMMUTABLE.matcher(value.getClass().getName()).matches();
+                || TRAITS.get(value.getClass()).isImmutable();
+    }
+
+    static boolean isLogger(Object value) {
+        return TRAITS.get(value.getClass()).isLogger();
     }
 
     private static boolean isStateless(Object value) {
@@ -350,9 +376,6 @@ final class Copies {
 
     /** Returns the fields of the objects of a class, including inherited ones. */
     static List<Field> declared(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                .toList();
+        return FIELDS.get(type);
     }
 }

@@ -2,7 +2,10 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
+import dev.jangada.common.OutputNames;
 import dev.jangada.common.type.ElementTypes;
+import dev.jangada.common.type.ExternalRows;
+import dev.jangada.common.type.WritesRows;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Transform;
 import java.util.Comparator;
@@ -15,17 +18,26 @@ import java.util.OptionalLong;
  *
  * @param codec the compression of the output files
  * @param resultLimit present if the output goes back to the client; the number of records that each task returns
+ * @param table present if the output is an external table
  */
-public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
+public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit, Optional<ExternalRows> table) {
 
     /** Leaves the output as the definition writes it. */
     public static final OutputOptions NONE = new OutputOptions(Optional.empty(), OptionalLong.empty());
+
+    /** Creates the options of an output that is no external table. */
+    public OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
+        this(codec, resultLimit, Optional.empty());
+    }
 
     /** Returns the sinks as these options change them. New nodes are added to {@code nodes}. */
     public List<SinkNode> applyTo(List<SinkNode> defined, NodeTable nodes) {
         List<SinkNode> sinks = defined.stream()
                 .sorted(Comparator.comparing(SinkNode::isRejects))
                 .toList();
+        if (table.isPresent()) {
+            checkIsOneTable(sinks);
+        }
         if (resultLimit.isPresent()) {
             // Nothing reads the rejected records. They are still computed, so that their counters are right.
             sinks.stream().skip(1).forEach(rejects -> nodes.materialized().add(rejects.input()));
@@ -36,6 +48,19 @@ public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
                 .map(sink -> codec.map(each -> sink.writing(sink.output().compressed(each)))
                         .orElse(sink))
                 .toList();
+    }
+
+    private static void checkIsOneTable(List<SinkNode> sinks) {
+        for (int i = 0; i < sinks.size(); i++) {
+            SinkNode sink = sinks.get(i);
+            boolean isUnnamed = sink.naming().isEmpty() || sink.table().equals(Optional.of(""));
+            boolean isRows = sink.output().format().getClass().isAnnotationPresent(WritesRows.class);
+            if (i == 0 ? !isUnnamed || !isRows : !sink.isRejects()) {
+                throw new JobDefinitionException("the output is a table, so " + sink.callSite() + " cannot write to"
+                        + " it: end the job with one write(Parquet.output()), or write_parquet() in Python, without a"
+                        + " name. Only the output " + OutputNames.REJECTS + " may stand beside it");
+            }
+        }
     }
 
     private SinkNode toClient(SinkNode sink, NodeTable nodes) {

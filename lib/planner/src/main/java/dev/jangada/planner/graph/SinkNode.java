@@ -1,6 +1,7 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.common.OutputNames;
+import dev.jangada.common.TableWrite;
 import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Transform;
@@ -45,6 +46,13 @@ public record SinkNode(
     /** Returns the same sink for a format that chooses subdirectories below a directory. */
     public SinkNode below(String directory) {
         return new SinkNode(input, naming, name, Optional.of(directory), types, output, callSite);
+    }
+
+    /** Returns the partitions that this sink replaces, or empty if it writes a whole output. */
+    public Optional<TableWrite> replaced() {
+        return table.flatMap(directory -> output.format()
+                .replacedDirectories(types.orElseThrow().valueType())
+                .map(partitions -> new TableWrite(directory, partitions)));
     }
 
     /** Returns whether this sink writes the output for rejected records. */

@@ -1,10 +1,11 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.WriteOnceStore;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
 import dev.jangada.common.type.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Reads complete results of earlier steps, for broadcast variables and broadcast joins. */
 @FunctionalInterface
@@ -43,8 +44,13 @@ public interface StepResults {
     }
 
     /** Returns a test that passes all keys of a side and few others, given its {@link #storedBytes}. */
-    default Predicate<Object> keyFilter(ShuffledSide side, long bytes) {
-        return key -> true;
+    default KeyFilter keyFilter(ShuffledSide side, long bytes) {
+        return (key, offset, length) -> true;
+    }
+
+    /** A test of encoded keys. Thread-safe. */
+    interface KeyFilter {
+        boolean mayOccur(byte[] key, int offset, int length);
     }
 
     /** The build side of a broadcast join, held in memory. It looks up a batch of keys at once. Owned by one thread. */
@@ -52,13 +58,22 @@ public interface StepResults {
         /** The maximum size of a batch. */
         int MAX_KEYS = 64;
 
-        /** Sets a key of the next batch. The indexes must count up from 0. */
-        void setKey(int index, Object key);
+        /** The match of a key that the table does not have. */
+        int NO_MATCH = 0;
+
+        /** Returns the type of the keys. */
+        Type<Object> keyType();
+
+        /** Returns the sink for the encoding of a key of the next batch. The indexes must count up from 0. */
+        ByteSink key(int index);
 
         /** Looks up the keys that were set. */
         void lookUp(int count);
 
-        /** Returns the last {@code limit} values of a key of the batch, in the order in which they were read. */
-        List<Object> values(int index, int limit);
+        /** Returns the match of a key of the batch, which stays valid. */
+        int match(int index);
+
+        /** Returns the last {@code limit} values of a match, in the order in which they were read. */
+        List<Object> values(int match, int limit);
     }
 }

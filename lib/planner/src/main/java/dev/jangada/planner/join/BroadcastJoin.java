@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable pairs are looked up in batches, so that their cache misses overlap. The results keep their order.
  */
-final class BroadcastJoin implements BatchingOperator {
+final class BroadcastJoin implements Probing {
     /** A batch ends once its strings have this many characters. */
     private static final int MAX_BATCH_CHARS = 1 << 16;
 
+    private final ValueJoin join;
     private final JoinMatcher matcher;
     private final JoinSide buildSide;
     private final int neededValues;
@@ -32,14 +33,15 @@ final class BroadcastJoin implements BatchingOperator {
     private long chars;
 
     BroadcastJoin(
+            ValueJoin join,
             JoinMatcher matcher,
             JoinSide buildSide,
-            int neededValues,
             Supplier<BuildTable> loader,
             Optional<TextLength> textLength) {
         this.matcher = matcher;
         this.buildSide = buildSide;
-        this.neededValues = neededValues;
+        this.join = join;
+        this.neededValues = join.kind().usesRightValues() ? Integer.MAX_VALUE : 1;
         this.loader = loader;
         this.textLength = textLength.orElse(null);
     }
@@ -83,16 +85,42 @@ final class BroadcastJoin implements BatchingOperator {
         tracker.moveTo(current);
     }
 
-    private BuildTable lookUp(int size) {
+    @Override
+    public BuildTable table() {
         if (table == null) {
             table = loader.get();
         }
+        return table;
+    }
+
+    @Override
+    public boolean ignoresUnmatched() {
+        return join.kind().ignoresUnmatched(buildSide.other());
+    }
+
+    @Override
+    public boolean ignoresMatched() {
+        return join.kind() == ValueJoin.Kind.ANTI;
+    }
+
+    @Override
+    public Optional<Object> function() {
+        return join.kind().usesRightValues() ? Optional.of(join.function()) : Optional.empty();
+    }
+
+    @Override
+    public int parameter() {
+        return buildSide == JoinSide.RIGHT ? 0 : 1;
+    }
+
+    private BuildTable lookUp(int size) {
+        BuildTable found = table();
         for (int i = 0; i < size; i++) {
             tracker.moveTo(inputs[i]);
-            table.setKey(i, pairs[i].key());
+            found.keyType().encode(pairs[i].key(), found.key(i));
         }
-        table.lookUp(size);
-        return table;
+        found.lookUp(size);
+        return found;
     }
 
     @SuppressWarnings("NullAway") // The pairs are cleared, so that a large one is not kept alive.
@@ -101,13 +129,18 @@ final class BroadcastJoin implements BatchingOperator {
             Pair pair = pairs[i];
             pairs[i] = null;
             tracker.moveTo(inputs[i]);
-            List<Object> build = found.values(i, neededValues);
-            if (buildSide == JoinSide.RIGHT) {
-                matcher.match(pair.key(), pair.value(), build);
-            } else {
-                for (int k = 0; k < build.size(); k++) {
-                    matcher.emit(pair.key(), build.get(k), pair.value());
-                }
+            join(pair.key(), pair.value(), found.match(i));
+        }
+    }
+
+    @Override
+    public void join(Object key, Object value, int match) throws Exception {
+        List<Object> build = table().values(match, neededValues);
+        if (buildSide == JoinSide.RIGHT) {
+            matcher.match(key, value, build);
+        } else {
+            for (int k = 0; k < build.size(); k++) {
+                matcher.emit(key, build.get(k), value);
             }
         }
     }

@@ -93,6 +93,27 @@ public final class Join {
         return function instanceof Side side && !side.isBuildSide();
     }
 
+    /**
+     * How a side of a join is shuffled.
+     *
+     * @param marker the byte before each value
+     * @param values the type of the rest
+     * @param dropsNull whether the pairs with a null key are left out
+     */
+    public record SideEncoding(byte marker, Type<Object> values, boolean dropsNull) {}
+
+    /** Returns the encoding if a function emits a side of a join, given the type of the shuffle's values. */
+    public static Optional<SideEncoding> encoding(
+            PairFlatMapFunction<Object, Object, Object> function, Type<Object> all) {
+        if (function instanceof Side side && all instanceof ValueType both) {
+            return Optional.of(
+                    side.isBuildSide()
+                            ? new SideEncoding(ValueType.BUILD_SIDE, both.build(), side.dropsNull())
+                            : new SideEncoding((byte) 0, both.probe(), side.dropsNull()));
+        }
+        return Optional.empty();
+    }
+
     /** Returns whether a shuffled value is from the right side. The value's own encoding starts after this one byte. */
     public static boolean isRight(byte first) {
         return first == ValueType.BUILD_SIDE;

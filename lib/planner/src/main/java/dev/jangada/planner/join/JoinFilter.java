@@ -1,8 +1,10 @@
 package dev.jangada.planner.join;
 
 import dev.jangada.api.function.FilterFunction;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.StepResults.KeyFilter;
 import dev.jangada.planner.transform.Pair;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,27 +21,39 @@ public final class JoinFilter implements FilterFunction<Object> {
     /** At least one of this many pairs must be dropped. A test costs about a tenth of shuffling a pair. */
     private static final int MIN_DROP_RATIO = 10;
 
-    private final Supplier<Predicate<Object>> loader;
-    private @Nullable Predicate<Object> mayOccur;
+    private final Type<Object> keyType;
+    private final Supplier<KeyFilter> loader;
+    private final ByteSink encoded = new ByteSink(64);
+    private @Nullable KeyFilter keys;
     private int tested;
     private int dropped;
     private int resting;
 
     /** Creates a filter that loads the test for keys when it sees its first pair. */
-    public JoinFilter(Supplier<Predicate<Object>> loader) {
+    public JoinFilter(Type<Object> keyType, Supplier<KeyFilter> loader) {
+        this.keyType = keyType;
         this.loader = loader;
     }
 
     @Override
     public boolean test(Object pair) {
+        encoded.clear();
+        if (resting == 0) {
+            keyType.encode(((Pair) pair).key(), encoded);
+        }
+        return test(encoded.bytes(), 0, encoded.length());
+    }
+
+    /** Tests the encoded key of the next pair. */
+    public boolean test(byte[] key, int offset, int length) {
         if (resting > 0) {
             resting--;
             return true;
         }
-        if (mayOccur == null) {
-            mayOccur = loader.get();
+        if (keys == null) {
+            keys = loader.get();
         }
-        boolean passes = mayOccur.test(((Pair) pair).key());
+        boolean passes = keys.mayOccur(key, offset, length);
         dropped += passes ? 0 : 1;
         if (++tested == TRIAL) {
             resting = dropped * MIN_DROP_RATIO < TRIAL ? REST : 0;

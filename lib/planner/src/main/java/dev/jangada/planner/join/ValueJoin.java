@@ -68,11 +68,10 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
 
     /** Returns the map-side transform of a broadcast join. */
     public Transform broadcast(JoinSide buildSide, ElementTypes probe, Supplier<StepResults.BuildTable> table) {
-        int neededValues = kind == Kind.SEMI || kind == Kind.ANTI ? 1 : Integer.MAX_VALUE;
         return new Transform.Stateful(
                 BROADCAST_ID,
                 next -> StageClasses.create(
-                        BroadcastJoin.class, stage(next), buildSide, neededValues, table, TextLength.ofPairs(probe)));
+                        BroadcastJoin.class, this, stage(next), buildSide, table, TextLength.ofPairs(probe)));
     }
 
     /** Returns a matcher that is compiled together with the operator that receives its pairs. */

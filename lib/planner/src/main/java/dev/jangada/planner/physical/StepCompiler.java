@@ -255,8 +255,9 @@ public final class StepCompiler {
         return joins.choice(join).filter(choice -> choice.filters(side)).stream()
                 .<Transform>map(choice -> {
                     ShuffledSide keys = joins.shuffled(join, side.other());
-                    return new Transform.Filter(
-                            new JoinFilter(() -> results.get().keyFilter(keys, choice.bytes())));
+                    return new Transform.Filter(new JoinFilter(
+                            keys.types().keyType().orElseThrow(),
+                            () -> results.get().keyFilter(keys, choice.bytes())));
                 })
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.common.KeyBytes;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.FixedLengths;
@@ -20,6 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Order} as an immutable list of sort keys. The keys of a record are encoded into one byte string,
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * @param <T> the record type
  * @param keys the sort keys, the most significant first
  */
-public record SortOrder<T>(List<Key> keys) implements Order<T> {
+public record SortOrder<T>(List<Key> keys) implements Order<T>, MapFunction<Object, Utf8> {
 
     /** One sort key. Its {@code length} is that of every encoding, or {@link FixedLengths#VARIABLE}. */
     public record Key(
@@ -39,7 +41,27 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
             boolean isDescending,
             int length,
             boolean mayBeNull,
-            String type) {}
+            String type) {
+
+        /** Appends this key's part of a tag, given the result of its function. */
+        public void write(@Nullable Object value, ByteSink tag) {
+            int start = tag.length();
+            if (value != null) {
+                encoder.accept(value, tag);
+            } else if (length != FixedLengths.VARIABLE) {
+                tag.write(new byte[length], 0, length);
+            }
+            if (length == FixedLengths.VARIABLE) {
+                EscapedBytes.escape(tag, start);
+            }
+            if (mayBeNull) {
+                tag.write((byte) (value == null ? 0 : 1));
+            }
+            if (isDescending) {
+                invert(tag.bytes(), start, tag.length());
+            }
+        }
+    }
 
     /** Describes the types and directions of the keys. */
     public String signature() {
@@ -79,26 +101,13 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
         return new SortOrder<>(Stream.concat(keys.stream(), Stream.of(key)).toList());
     }
 
-    /** Computes the tag of a record. */
-    public Utf8 tag(Object record) throws Exception {
+    /** Computes the tag of a record, or of the value of a pair. */
+    @Override
+    public Utf8 map(Object element) throws Exception {
+        Object record = element instanceof Pair pair ? pair.value() : element;
         ByteSink tag = new ByteSink(32);
         for (Key key : keys) {
-            int start = tag.length();
-            Object value = key.function().map(record);
-            if (value != null) {
-                key.encoder().accept(value, tag);
-            } else if (key.length() != FixedLengths.VARIABLE) {
-                tag.write(new byte[key.length()], 0, key.length());
-            }
-            if (key.length() == FixedLengths.VARIABLE) {
-                EscapedBytes.escape(tag, start);
-            }
-            if (key.mayBeNull()) {
-                tag.write((byte) (value == null ? 0 : 1));
-            }
-            if (key.isDescending()) {
-                invert(tag.bytes(), start, tag.length());
-            }
+            key.write(key.function().map(record), tag);
         }
         return Utf8.wrap(tag.bytes(), 0, tag.length());
     }

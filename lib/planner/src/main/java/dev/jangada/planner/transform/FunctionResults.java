@@ -29,7 +29,8 @@ public final class FunctionResults {
         return record;
     }
 
-    static JobDefinitionException nullKey() {
+    /** Returns the failure for a key that is null, although its type has no such value. */
+    public static JobDefinitionException nullKey() {
         return new JobDefinitionException("the key function returned null, which a key of this kind cannot be:"
                 + " return an Optional, or remove the record with filter first");
     }

@@ -42,6 +42,9 @@ public record NamedOutputRecord(String output, Object element) {
 
     /** Returns the final transform for pairs of a directory and a record. */
     public static Transform byKey(String prefix) {
-        return new Transform.Map(pair -> new NamedOutputRecord(prefix + ((Pair) pair).key(), ((Pair) pair).value()));
+        return new Transform.Map(pair -> {
+            String directory = (String) ((Pair) pair).key();
+            return new NamedOutputRecord(prefix.isEmpty() ? directory : prefix + directory, ((Pair) pair).value());
+        });
     }
 }

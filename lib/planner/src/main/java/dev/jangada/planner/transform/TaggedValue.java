@@ -25,9 +25,17 @@ public record TaggedValue(Utf8 tag, Object value) {
      * whole pair.
      */
     public static Transform step(MapFunction<Object, Utf8> function) {
-        return new Transform.Map(element -> element instanceof Pair pair
-                ? new Pair(pair.key(), new TaggedValue(function.map(pair), pair.value()))
-                : new TaggedValue(function.map(element), element));
+        return new Transform.Map(new Tagging(function));
+    }
+
+    /** The function of a {@link #step}. */
+    public record Tagging(MapFunction<Object, Utf8> function) implements MapFunction<Object, Object> {
+        @Override
+        public Object map(Object element) throws Exception {
+            return element instanceof Pair pair
+                    ? new Pair(pair.key(), new TaggedValue(function.map(pair), pair.value()))
+                    : new TaggedValue(function.map(element), element);
+        }
     }
 
     /** Encodes the tag's length in four bytes, then the tag, then the value. Messages show only the value. */

@@ -63,6 +63,15 @@ public final class DurableFiles {
         }
     }
 
+    /** Creates an empty file, unless the name exists. Does not create its parents. */
+    public static void touch(Path file) throws IOException {
+        try {
+            Files.createFile(file);
+        } catch (FileAlreadyExistsException e) {
+            // Another process has created it.
+        }
+    }
+
     /** Creates a directory and its missing parents, and makes their names durable. */
     public static void createDirectories(Path directory) throws IOException {
         Deque<Path> missing = new ArrayDeque<>();

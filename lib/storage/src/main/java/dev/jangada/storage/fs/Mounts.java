@@ -30,12 +30,15 @@ public final class Mounts {
 
     private static volatile @Nullable Mounts last;
 
-    private final List<Mount> entries = new ArrayList<>();
+    private final String text;
+    private final List<Mount> entries;
     private final long readNanos = System.nanoTime();
     private final boolean hasNfs;
 
     /** Parses the format of proc_pid_mountinfo(5). */
     Mounts(String table) {
+        text = table;
+        entries = new ArrayList<>();
         for (String line : table.split("\n", -1)) {
             List<String> fields = List.of(line.split(" ", -1));
             int dash = fields.indexOf("-"); // It ends the optional fields.
@@ -44,6 +47,13 @@ public final class Mounts {
             }
         }
         hasNfs = entries.stream().anyMatch(Mount::isNfs);
+    }
+
+    /** Renews a table that has not changed. Every attempt reads the table, and parsing it costs as much again. */
+    private Mounts(Mounts same) {
+        text = same.text;
+        entries = same.entries;
+        hasNfs = same.hasNfs;
     }
 
     private void add(List<String> mount, List<String> system) {
@@ -62,12 +72,14 @@ public final class Mounts {
     }
 
     private static Mounts read() {
-        Mounts table;
+        String text;
         try {
-            table = new Mounts(new String(Files.readAllBytes(Path.of(TABLE)), StandardCharsets.UTF_8));
+            text = new String(Files.readAllBytes(Path.of(TABLE)), StandardCharsets.UTF_8);
         } catch (IOException notLinux) {
-            table = new Mounts("");
+            text = "";
         }
+        Mounts before = last;
+        Mounts table = before != null && before.text.equals(text) ? new Mounts(before) : new Mounts(text);
         last = table;
         return table;
     }

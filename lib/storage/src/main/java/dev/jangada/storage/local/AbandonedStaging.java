@@ -7,6 +7,7 @@ import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.Mounts;
 import dev.jangada.storage.fs.RegularFiles;
 import dev.jangada.storage.fs.UnfollowedLinks;
+import dev.jangada.storage.table.TableCommit;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -27,15 +28,16 @@ final class AbandonedStaging {
     /**
      * Cleans up the parent directory of an output that a job is about to prepare.
      *
+     * @param isOfTable whether the job changes partitions, which other such jobs may do at the same time
      * @throws StorageException if another running job is writing the same output
      */
-    static void clear(OutputLayout layout) throws IOException {
+    static void clear(OutputLayout layout, boolean isOfTable) throws IOException {
         for (Path sibling : siblings(layout)) {
             if (OutputLayout.isLeftOver(sibling)) {
                 discardQuietly(sibling);
             } else if (OutputLayout.isStaging(sibling) && !sibling.equals(layout.entry())) {
                 try {
-                    decide(layout, sibling);
+                    decide(layout, sibling, isOfTable);
                 } catch (AccessDeniedException e) {
                     // Only another user can examine it.
                 }
@@ -71,7 +73,7 @@ final class AbandonedStaging {
         return LocalPaths.present(ended.directory()) ? ended : outer.get().live();
     }
 
-    private static void decide(OutputLayout layout, Path entry) throws IOException {
+    private static void decide(OutputLayout layout, Path entry, boolean isOfTable) throws IOException {
         StagingLayout staging = staging(entry);
         if (OuterDirectory.isEnded(staging)) {
             discardQuietly(entry);
@@ -81,9 +83,16 @@ final class AbandonedStaging {
         if (owner.isEmpty()) {
             return;
         }
-        boolean isRival = owner.get().name().equals(StagingOwner.of(layout).name());
+        boolean hasPlans = LocalPaths.present(staging.plans());
+        boolean isPeer = isOfTable && hasPlans;
+        boolean isSame = owner.get().name().equals(StagingOwner.of(layout).name());
+        boolean isRival = isSame && !isPeer;
+        boolean mayHaveEnded = isSame && !(isPeer && owner.get().job().isSameIncarnation(layout.job()));
         Optional<Boolean> alive = ProcessLocks.isAlive(staging, owner.get().job());
-        if (alive.isPresent() ? !alive.get() : isRival && hasEnded(owner.get(), layout)) {
+        boolean hasEnded = alive.isPresent() ? !alive.get() : mayHaveEnded && hasEnded(owner.get(), layout);
+        if (hasEnded && hasPlans) {
+            abortQuietly(entry, owner.get());
+        } else if (hasEnded) {
             discardQuietly(entry);
         } else if (isRival && (alive.isPresent() || owner.get().job().isSameIncarnation(layout.job()))) {
             throw StorageException.permanent("The output " + layout.displayAs() + " is being written by "
@@ -150,6 +159,15 @@ final class AbandonedStaging {
         return other.job().isSameIncarnation(mine)
                 ? other.job().isBefore(mine) && other.output().equals(layout.displayAs())
                 : other.job().cluster().equals(mine.cluster());
+    }
+
+    /** Ends the job of a table, which may have committed. A job of that table reports it if this fails. */
+    private static void abortQuietly(Path entry, StagingOwner owner) {
+        try {
+            new TableCommit(new LocalTable(entry.resolveSibling(owner.name())), owner.job(), owner.output()).abort();
+        } catch (StorageException e) {
+            // The next job that writes here tries again.
+        }
     }
 
     /**

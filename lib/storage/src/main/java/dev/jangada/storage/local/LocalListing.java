@@ -16,6 +16,8 @@ import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ManifestDirectory;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.table.TablePaths;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -338,17 +340,33 @@ final class LocalListing {
             if (!isIncluded.test(file)) {
                 continue;
             }
-            String remedy = ": restore it, or delete " + display(manifest) + " to read the remaining parts.";
-            if (!LocalPaths.present(file)) {
-                throw StorageException.permanent(
-                        "The input " + displayAs + " lacks " + display(file) + ", which a job wrote there" + remedy);
+            long length = LocalPaths.present(file) ? Files.size(file) : -1;
+            if (length == part.bytes() || hasNearerManifest(manifest, part)) {
+                continue;
             }
-            long length = Files.size(file);
-            if (length != part.bytes()) {
-                throw StorageException.permanent("The input " + display(file) + " has " + length
-                        + " bytes, and a job wrote " + part.bytes() + " there" + remedy);
+            String partition = PartNames.output(part.name());
+            String remedy = TablePaths.isPartition(partition)
+                    ? ": " + Tables.remedyForLoss(display(manifest.resolveSibling(partition)))
+                    : ": restore it, or delete " + display(manifest) + " to read the remaining parts.";
+            throw StorageException.permanent(
+                    length < 0
+                            ? "The input " + displayAs + " lacks " + display(file) + ", which a job wrote there"
+                                    + remedy
+                            : "The input " + display(file) + " has " + length + " bytes, and a job wrote "
+                                    + part.bytes() + " there" + remedy);
+        }
+    }
+
+    /** A partition with a manifest of its own takes the place of what a manifest above it lists there. */
+    private static boolean hasNearerManifest(Path manifest, PartSummary part) throws IOException {
+        for (String directory : TablePaths.above(part.name())) {
+            if (TablePaths.isPartition(directory)
+                    && OverwriteCheck.publisher(manifest.resolveSibling(directory))
+                            .isPresent()) {
+                return true;
             }
         }
+        return false;
     }
 
     /**

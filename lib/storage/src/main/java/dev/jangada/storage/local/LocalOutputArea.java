@@ -100,21 +100,48 @@ final class LocalOutputArea implements OutputArea {
         if (overwrite && allowsOtherFiles) {
             throw new IllegalArgumentException("an output with other files cannot be overwritten");
         }
+        checkPlace(false);
+        checkVacant(overwrite, false);
+        create(staging -> {
+            if (overwrite) {
+                Files.createDirectory(staging.replaceable());
+            }
+        });
+    }
+
+    /** Makes the area ready for a job that changes partitions of the output. */
+    void prepareTable(byte[] intent) throws StorageException {
+        checkPlace(true);
+        checkVacant(false, true);
+        create(staging -> {
+            Files.createDirectory(staging.plans());
+            DurableFiles.writeNew(staging.intent(), intent);
+        });
+    }
+
+    private void checkPlace(boolean isOfTable) throws StorageException {
         try {
             Mounts.refresh(layout.output().resolve(MANIFEST));
             checkMount();
             checkOutsideWorkers();
-            AbandonedStaging.clear(layout);
+            AbandonedStaging.clear(layout, isOfTable);
         } catch (IOException e) {
             throw LocalPaths.failure(
                     "Cannot list the directory of the output " + layout.displayAs(), e, "choose another");
         }
-        checkVacant(overwrite);
+    }
+
+    /** Adds to a new staging directory what one kind of job needs. */
+    private interface Contents {
+        void addTo(StagingLayout staging) throws IOException;
+    }
+
+    private void create(Contents contents) throws StorageException {
         try {
             DurableFiles.createDirectories(layout.parent());
             boolean isThere = LocalPaths.present(layout.entry());
             while (!isThere) {
-                isThere = createStaging(overwrite);
+                isThere = createStaging(contents);
             }
             located = null;
         } catch (FileAlreadyExistsException e) {
@@ -186,7 +213,7 @@ final class LocalOutputArea implements OutputArea {
         }
     }
 
-    private void checkVacant(boolean overwrite) throws StorageException {
+    private void checkVacant(boolean overwrite, boolean isOfTable) throws StorageException {
         Path output = layout.output();
         try {
             if (!LocalPaths.present(output)) {
@@ -201,9 +228,9 @@ final class LocalOutputArea implements OutputArea {
                 throw StorageException.permanent(named + " is a file, not a directory; remove it or choose another.");
             }
             OverwriteCheck.checkOwner(layout);
-            if (!allowsOtherFiles) {
+            if (!allowsOtherFiles && !isOfTable) {
                 checkReplaceable(named, overwrite);
-            } else if (LocalPaths.present(output.resolve(MANIFEST))) {
+            } else if (allowsOtherFiles && LocalPaths.present(output.resolve(MANIFEST))) {
                 throw StorageException.permanent(
                         named + " holds the " + MANIFEST + " of another job; remove that output, or choose another.");
             }
@@ -241,7 +268,7 @@ final class LocalOutputArea implements OutputArea {
      *
      * @return false if another job's cleanup deleted the unfinished directory
      */
-    private boolean createStaging(boolean overwrite) throws IOException {
+    private boolean createStaging(Contents contents) throws IOException {
         Path draft = Files.createDirectory(layout.freshDraft());
         Optional<OuterDirectory> outer = Optional.empty();
         try {
@@ -249,7 +276,7 @@ final class LocalOutputArea implements OutputArea {
                 outer = OuterDirectory.create(draft);
             }
             StagingLayout staging = outer.map(OuterDirectory::live).orElse(new StagingLayout(draft));
-            fill(staging, overwrite);
+            fill(staging, contents);
             if (outer.isPresent()) {
                 DurableFiles.syncDirectory(draft);
             }
@@ -275,16 +302,14 @@ final class LocalOutputArea implements OutputArea {
         return true;
     }
 
-    private void fill(StagingLayout staging, boolean overwrite) throws IOException {
+    private void fill(StagingLayout staging, Contents contents) throws IOException {
         StagingOwner.of(layout).write(staging.owner());
         if (!Platform.isWindows()) {
             ProcessLocks.lock(staging, layout.job());
         }
         Files.createDirectory(staging.attempts());
         Files.createDirectory(staging.complete());
-        if (overwrite) {
-            Files.createDirectory(staging.replaceable());
-        }
+        contents.addTo(staging);
         // Fails if the attempt was interrupted because its job is cancelled.
         DurableFiles.syncDirectory(staging.directory());
     }
@@ -382,7 +407,7 @@ final class LocalOutputArea implements OutputArea {
      * Discards the staging directory, and the directories that this job's earlier publishers, aborts and plan attempts
      * left behind.
      */
-    private void discard() throws IOException {
+    void discard() throws IOException {
         ProcessLocks.release(layout.job());
         AbandonedStaging.discard(layout.entry());
         AbandonedStaging.discardLeftOvers(layout);

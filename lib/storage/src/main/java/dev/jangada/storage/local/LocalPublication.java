@@ -10,29 +10,18 @@ import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.Mounts;
-import dev.jangada.storage.fs.RegularFiles;
-import dev.jangada.storage.fs.UnfollowedLinks;
 import dev.jangada.storage.support.DistinctFiles;
-import dev.jangada.storage.support.ManifestDirectory;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -55,6 +44,7 @@ final class LocalPublication {
 
     private final OutputLayout layout;
     private final StagingLayout staging;
+    private final Assembly assembly;
     private final Manifest committed;
     private final PublishStep.Observer observer;
     private final boolean allowsOtherFiles;
@@ -63,6 +53,7 @@ final class LocalPublication {
         this.allowsOtherFiles = allowsOtherFiles;
         this.layout = layout;
         this.staging = layout.staging();
+        this.assembly = new Assembly(layout, observer);
         this.committed = committed;
         this.observer = observer;
     }
@@ -206,7 +197,7 @@ final class LocalPublication {
             mergeFile(file.name());
             observer.after(PublishStep.ENTRY_MERGED);
         }
-        ParallelFiles.each(output, files, file -> inspect(output, file, UnaryOperator.identity()));
+        ParallelFiles.each(output, files, file -> assembly.inspect(output, file, UnaryOperator.identity()));
         for (String directory : directories) {
             DurableFiles.syncDirectory(LocalPaths.child(output, directory));
         }
@@ -310,7 +301,7 @@ final class LocalPublication {
         DurableFiles.renameIfPresent(file, LocalPaths.child(layout.output(), name));
     }
 
-    private static BasicFileAttributes attributes(Path path) throws IOException {
+    static BasicFileAttributes attributes(Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -330,7 +321,7 @@ final class LocalPublication {
         if (masks()) {
             try {
                 if (!isSealed()) {
-                    assemble(files, manifest, MaskedNames::of);
+                    assembly.output(files, manifest, MaskedNames::of, allowsOtherFiles);
                     return;
                 }
             } catch (IOException e) {
@@ -340,152 +331,12 @@ final class LocalPublication {
             }
             makeWay(manifest); // Another publisher has completed final, and may have unmasked some of its parts.
         }
-        assemble(files, manifest, UnaryOperator.identity());
-    }
-
-    /** Gives each part the name that {@code names} returns for its own. */
-    private void assemble(List<CommittedFile> files, Manifest manifest, UnaryOperator<String> names)
-            throws IOException {
-        if (!LocalPaths.isDirectory(staging.complete())) { // Write nothing into a remnant of the staging directory.
-            throw new NoSuchFileException(staging.complete().toString());
-        }
-        Set<String> outputs = PartNames.outputs(manifest.parts());
-        makeDirectories(outputs);
-        for (CommittedFile file : files) {
-            gather(file, names);
-        }
-        ParallelFiles.each(staging.directory(), files, file -> inspect(staging.complete(), file, names));
-        for (String output : outputs) {
-            DurableFiles.syncDirectory(LocalPaths.child(staging.complete(), output));
-        }
-        DurableFiles.syncDirectory(staging.complete());
-        observer.after(PublishStep.PARTS_GATHERED);
-
-        addManifest(manifest);
-        DurableFiles.syncDirectory(staging.complete());
-        observer.after(PublishStep.MANIFEST_NAMED);
-
-        Path success = staging.complete().resolve(OutputArea.SUCCESS);
-        try (FileChannel channel = RegularFiles.open(
-                success, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-            channel.force(true);
-        }
-        checkNothingElse(manifest, names);
-        DurableFiles.syncDirectory(staging.complete());
-        observer.after(PublishStep.COMPLETED);
-    }
-
-    /** Writes the manifest under a temporary name, and renames it into {@code final}. */
-    private void addManifest(Manifest manifest) throws IOException {
-        byte[] content = ManifestJson.encode(manifest);
-        Path draft = staging.directory().resolve("manifest-" + UUID.randomUUID());
-        Path target = staging.complete().resolve(OutputArea.MANIFEST);
-        // A Hadoop driver deletes the manifest of its output, and only a file disappears at once.
-        if (!allowsOtherFiles && manifest.parts().stream().anyMatch(part -> PartNames.isTable(part.name()))) {
-            ManifestDirectory.write(draft, content);
-        } else {
-            DurableFiles.writeNew(draft, content);
-        }
-        observer.after(PublishStep.MANIFEST_WRITTEN);
-        try {
-            DurableFiles.rename(draft, target);
-        } catch (IOException e) {
-            // A rename does not replace the directory that another publisher of this job has put there.
-            if (!ManifestDirectory.exists(target) || !Arrays.equals(ManifestDirectory.read(target), content)) {
-                throw e;
-            }
-        }
-    }
-
-    /** Checks that there are no unexpected files, because readers treat every file in an output as a part. */
-    private void checkNothingElse(Manifest manifest, UnaryOperator<String> names) throws IOException {
-        Set<String> own = Set.of(OutputArea.MANIFEST, OutputArea.SUCCESS);
-        Set<String> missing = new HashSet<>();
-        manifest.parts().forEach(part -> missing.add(names.apply(part.name())));
-        Optional<String> unlisted = OutputTree.firstProblem(
-                staging.complete(),
-                manifest.parts(),
-                (name, entry) ->
-                        missing.remove(name) || own.contains(name) ? Optional.empty() : Optional.of(entry.toString()));
-        if (unlisted.isPresent()) {
-            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
-                    + " is there, which the job has not written; find out which program wrote it, and run"
-                    + " the job again.");
-        }
-        if (!missing.isEmpty()) { // The file was found under its name, but the directory lists it under another.
-            throw LocalPartFiles.alike(layout, Collections.min(missing));
-        }
-    }
-
-    /** Creates the directories of the named outputs, unless they exist. */
-    private void makeDirectories(Set<String> outputs) throws IOException {
-        for (String output : outputs) {
-            Path directory = LocalPaths.child(staging.complete(), output);
-            if (!Files.exists(directory)) {
-                DurableFiles.createDirectory(directory);
-                observer.after(PublishStep.DIRECTORY_MADE);
-            }
-        }
-        Set<String> missing = new TreeSet<>(outputs);
-        for (String parent : outputs.stream().map(PartNames::output).distinct().toList()) {
-            Path directory = parent.isEmpty() ? staging.complete() : LocalPaths.child(staging.complete(), parent);
-            for (Path made : LocalPaths.children(directory)) {
-                missing.remove(PartNames.file(parent, made.getFileName().toString()));
-            }
-        }
-        if (!missing.isEmpty()) {
-            throw LocalPartFiles.alike(layout, missing.iterator().next());
-        }
-    }
-
-    /** Moves a committed file into {@code final}, unless it is already there. */
-    private void gather(CommittedFile file, UnaryOperator<String> names) throws IOException {
-        StorageRetries.reportProgress();
-        Path target =
-                LocalPaths.child(staging.complete(), names.apply(file.part().name()));
-        if (!Files.exists(target)) {
-            Path staged = file.staged(staging);
-            try {
-                // If the job replaced its directory with a link, a plain rename would take another user's file.
-                UnfollowedLinks.rename(staging.attempts(), staged, target);
-            } catch (NoSuchFileException e) {
-                if (LocalPaths.present(staged)) {
-                    throw e;
-                }
-                Mounts.refresh(target); // Another publisher has moved it.
-            }
-            observer.after(PublishStep.PART_MOVED);
-        }
-    }
-
-    /** Checks that a file is what its attempt committed. Reads the file only if its metadata leaves a doubt. */
-    private void inspect(Path directory, CommittedFile file, UnaryOperator<String> names) throws IOException {
-        StorageRetries.reportProgress();
-        PartSummary part = file.part();
-        Path path = LocalPaths.child(directory, names.apply(part.name()));
-        Optional<String> damage;
-        try {
-            BasicFileAttributes now = attributes(path);
-            if (now.isSymbolicLink()) {
-                damage = Optional.of(path + " is a symbolic link where a file was written");
-            } else {
-                damage = file.isStillVerified(staging, now) ? Optional.empty() : PartChecksum.damage(path, part);
-            }
-        } catch (NoSuchFileException e) {
-            if (!Files.isDirectory(directory) || !Files.isDirectory(staging.attempts())) {
-                throw e;
-            }
-            throw CommittedFile.lost(layout, part, e);
-        }
-        if (damage.isPresent()) {
-            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + damage.get()
-                    + " by attempt " + part.attempt() + "; check the disk, and run the job again.");
-        }
+        assembly.output(files, manifest, UnaryOperator.identity(), allowsOtherFiles);
     }
 
     /** Renames {@code final} to the output path, after moving a replaceable old output aside. */
     private void swap(Manifest manifest) throws IOException {
-        keepPermissions();
+        Assembly.keepPermissions(layout.output(), staging.complete());
         makeWay(manifest);
         DurableFiles.rename(staging.complete(), layout.output());
         observer.after(PublishStep.RENAMED);
@@ -518,23 +369,6 @@ final class LocalPublication {
             if (MaskedNames.mask(staging.masked(), MaskedNames.parts(staging.masked()))) {
                 observer.after(PublishStep.OLD_MASKED);
             }
-        }
-    }
-
-    /** Copies the permissions of the replaced directory, so that a private output stays private. */
-    private void keepPermissions() throws IOException {
-        Path output = layout.output();
-        if (!output.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return;
-        }
-        try {
-            Set<PosixFilePermission> old = PosixFilePermissions.fromString("rwx------"); // Needed to rename it.
-            old.addAll(Files.getPosixFilePermissions(output));
-            if (Files.isDirectory(output) && !old.equals(Files.getPosixFilePermissions(staging.complete()))) {
-                Files.setPosixFilePermissions(staging.complete(), old);
-            }
-        } catch (NoSuchFileException e) {
-            // There is no old output, or another publisher of this job finished first.
         }
     }
 

@@ -9,10 +9,10 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.TableFiles;
 import dev.jangada.storage.fs.FileStamp;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.Mounts;
@@ -21,6 +21,7 @@ import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -82,8 +83,15 @@ public final class LocalStorage implements Storage {
     }
 
     @Override
-    public OutputVerification verify(String output) throws StorageException {
-        return LocalVerification.of(refreshed(output), output);
+    public TableFiles table(String directory) throws StorageException {
+        try {
+            Path path = LocalPaths.withoutUpwardSteps(refreshed(directory));
+            // The files of its jobs are next to the real directory.
+            boolean isLink = path.getFileSystem() == FileSystems.getDefault() && Files.isSymbolicLink(path);
+            return new LocalTable(isLink ? path.toRealPath() : path);
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot use " + directory, e, "check the path");
+        }
     }
 
     /** Returns the path of a directory in which another host may just have published an output. */

@@ -9,6 +9,9 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.support.ManifestDirectory;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.table.ChangeLog;
+import dev.jangada.storage.table.Inventory;
+import dev.jangada.storage.table.TablePaths;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -83,6 +86,21 @@ final class OverwriteCheck {
      * @throws NoSuchFileException if the directory does not exist
      */
     static Optional<String> problem(Path directory) throws IOException {
+        Optional<String> problem = problemOfOneOutput(directory);
+        return problem.isPresent() && isTable(directory)
+                ? Inventory.of(new LocalTable(directory)).problem()
+                : problem;
+    }
+
+    /** Returns whether a directory is an output that may have partitions with manifests of their own. */
+    private static boolean isTable(Path directory) throws IOException {
+        return publisher(directory).isPresent()
+                && LocalPaths.children(directory).stream()
+                        .map(child -> child.getFileName().toString())
+                        .anyMatch(name -> name.equals(ChangeLog.DIRECTORY) || TablePaths.isPartition(name));
+    }
+
+    private static Optional<String> problemOfOneOutput(Path directory) throws IOException {
         if (LocalPaths.children(directory).isEmpty()) {
             return Optional.empty();
         }
@@ -136,14 +154,14 @@ final class OverwriteCheck {
     /**
      * Returns whether a part has changed without changing its length. Reads only parts that are newer than the output.
      */
-    private static boolean isDamaged(Path file, @Nullable PartSummary part, FileTime completed) throws IOException {
+    static boolean isDamaged(Path file, @Nullable PartSummary part, FileTime completed) throws IOException {
         return part != null
                 && Files.getLastModifiedTime(file).compareTo(completed) > 0
                 && PartChecksum.damage(file, part).isPresent();
     }
 
     /** Returns the time at which the output was completed. */
-    private static FileTime completed(Path directory) throws IOException {
+    static FileTime completed(Path directory) throws IOException {
         try {
             return Files.getLastModifiedTime(directory.resolve(OutputArea.SUCCESS));
         } catch (NoSuchFileException e) {

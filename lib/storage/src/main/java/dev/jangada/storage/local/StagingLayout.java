@@ -66,6 +66,21 @@ record StagingLayout(Path directory, boolean isFirstFormat) {
         return directory.resolve("final");
     }
 
+    /** Returns the name that {@link #complete} gets once it has all new partitions of a table. */
+    Path ready() {
+        return directory.resolve("ready");
+    }
+
+    /** Returns the file that says what the job is to change in a table. It exists while the job may commit. */
+    Path intent() {
+        return directory.resolve("intent");
+    }
+
+    /** Returns the directory of the plans to change a table. Only the job of a table has it. */
+    Path plans() {
+        return directory.resolve("plans");
+    }
+
     /** Returns the name that {@link #complete} gets if its files are to be moved into an existing directory. */
     Path merging() {
         return directory.resolve("merging");

@@ -1,10 +1,12 @@
 package dev.jangada.storage.routing;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.ForwardingStorage;
 import dev.jangada.storage.support.TableTypes;
+import dev.jangada.storage.table.SettledListing;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +25,9 @@ final class RoutingStorage extends ForwardingStorage {
     @Override
     public List<InputFile> list(String pattern, String displayAs) throws StorageException {
         Storage storage = storageFor(pattern);
-        return TableTypes.attach(storage, storage.list(pattern, displayAs));
+        return ExternalTable.isExternal(pattern)
+                ? storage.list(pattern, displayAs)
+                : TableTypes.attach(storage, SettledListing.of(storage, pattern, displayAs));
     }
 
     /** Compares the output with the inputs that are in the same storage. */

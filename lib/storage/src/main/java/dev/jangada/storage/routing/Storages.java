@@ -9,6 +9,7 @@ import dev.jangada.storage.StorageProvider;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.local.LocalStorage;
+import dev.jangada.storage.table.Tables;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class Storages {
      * directory is not an output. Blocks on the storage.
      */
     public static String publisherTag(String path) throws StorageException {
-        return byPath().ancestors(path).get(0).publisher().map(JobIdentity::tag).orElse("");
+        return new Tables(byPath()).publisherTag(path);
     }
 
     /**
@@ -118,6 +119,19 @@ public final class Storages {
                 throw e;
             }
             return OptionalLong.empty();
+        }
+    }
+
+    /** Returns whether {@link Storage#checkDisjoint} refuses some inputs for an output. */
+    public static boolean overlap(List<String> inputs, List<InputFile> files, String output) throws StorageException {
+        try {
+            byPath().checkDisjoint(inputs, files, output);
+            return false;
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return true;
         }
     }
 

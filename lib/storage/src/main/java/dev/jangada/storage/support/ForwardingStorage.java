@@ -7,10 +7,10 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.TableFiles;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +46,8 @@ public abstract class ForwardingStorage implements Storage {
     }
 
     @Override
-    public OutputVerification verify(String output) throws StorageException {
-        return storageFor(output).verify(output);
+    public TableFiles table(String directory) throws StorageException {
+        return storageFor(directory).table(directory);
     }
 
     @Override

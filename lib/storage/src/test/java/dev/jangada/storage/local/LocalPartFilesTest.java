@@ -16,6 +16,7 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +77,8 @@ class LocalPartFilesTest {
                 .containsExactly("BR/part-r-00000 2 8", "BR/part-r-00002 1 4", "DE/part-r-00000 1 4");
         assertThat(first.name()).isEqualTo("part-r-00000.files");
         assertThat(List.of(first.records(), first.bytes())).containsExactly(3L, 12L);
-        assertThat(Storages.forPath("/").verify(output.toString()).damages()).isEmpty();
+        assertThat(new Tables(Storages.forPath("/")).verify(output.toString()).damages())
+                .isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public class LocalPartTreeTest extends PartTreeContract {
         List<PublishStep> steps = new ArrayList<>();
         area(steps::add).withOtherFiles().publish(manifest);
         assertThat(steps).contains(PublishStep.RENAMED).doesNotContain(PublishStep.MERGE_STARTED);
-        assertThat(storage().verify(output()).damages()).isEmpty();
+        assertThat(new Tables(storage()).verify(output()).damages()).isEmpty();
     }
 
     @Test

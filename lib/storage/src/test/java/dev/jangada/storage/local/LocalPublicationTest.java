@@ -18,6 +18,7 @@ import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -362,7 +363,7 @@ public class LocalPublicationTest {
         prepareJob(false);
         area().publish(manifest());
         Storage storage = Storages.byPath();
-        OutputVerification intact = storage.verify(output.toString());
+        OutputVerification intact = new Tables(storage).verify(output.toString());
         assertThat(intact.damages()).isEmpty();
         assertThat(intact.isIntact()).isTrue();
         assertThat(intact.job()).isEqualTo("job-2");
@@ -375,7 +376,7 @@ public class LocalPublicationTest {
         Files.writeString(output.resolve("part-r-00009"), "not ours");
         Files.writeString(output.resolve("BR/part-r-00009"), "not ours");
         flipBit(output.resolve("BR").resolve(name(PARTS)), 0);
-        assertThat(storage.verify(output.toString()).damages())
+        assertThat(new Tables(storage).verify(output.toString()).damages())
                 .satisfiesExactly(
                         damage -> assertThat(damage).contains(name(0), "checksum"),
                         damage -> assertThat(damage).contains("there is no file", name(1)),
@@ -396,7 +397,7 @@ public class LocalPublicationTest {
         for (int at = parts; at < Files.size(file); at++) {
             flipBit(file, at);
             assertThatThrownBy(() -> {
-                        OutputVerification found = Storages.byPath().verify(output.toString());
+                        OutputVerification found = new Tables(Storages.byPath()).verify(output.toString());
                         if (!found.isIntact()) {
                             throw StorageException.permanent("noticed");
                         }
@@ -405,7 +406,7 @@ public class LocalPublicationTest {
                     .isInstanceOf(StorageException.class);
             flipBit(file, at);
         }
-        assertThatThrownBy(() -> Storages.byPath().verify(directory.toString()))
+        assertThatThrownBy(() -> new Tables(Storages.byPath()).verify(directory.toString()))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("no output of a job");
     }
@@ -446,7 +447,8 @@ public class LocalPublicationTest {
 
             assertThat(names(output)).containsExactly("_SUCCESS", "_manifest", name(1) + ".csv");
             assertThat(ManifestJson.ownerOf(output)).contains(job);
-            assertThat(Storages.byPath().verify(output.toString()).damages()).isEmpty();
+            assertThat(new Tables(Storages.byPath()).verify(output.toString()).damages())
+                    .isEmpty();
         }
         Path manifest = output.resolve("_manifest");
         Files.delete(manifest.resolve(names(manifest).get(0)));

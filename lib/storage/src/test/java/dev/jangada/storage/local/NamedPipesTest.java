@@ -11,6 +11,7 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class NamedPipesTest {
 
         returns(() -> storage.open(pipe.toString()).close());
         returns(() -> storage.metadata(output).read(pipe.toString()));
-        returns(() -> storage.verify(output));
+        returns(() -> new Tables(storage).verify(output));
         returns(() ->
                 storage.output(output, new JobIdentity("c2", "life", "job-9")).prepare(true));
         returns(() -> area.publish(new Manifest(JOB, "test", List.of(new PartSummary("part-r-00000", 0, 0, 0, 0)))));

@@ -12,6 +12,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartTree;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public abstract class PartTreeContract {
         area.publish(manifest(map, reduce));
 
         assertPublished(List.of(kept, Map.of("part-00000", "mapped")));
-        assertThat(storage().verify(output()))
+        assertThat(new Tables(storage()).verify(output()))
                 .isEqualTo(new OutputVerification("job-2", 7, 14, map.bytes() + reduce.bytes(), List.of()));
         assertThat(storage().list(output(), output()))
                 .extracting(InputFile::displayName)
@@ -128,7 +129,8 @@ public abstract class PartTreeContract {
         OutputArea area = prepared(area(JOB));
         area.publish(manifest(write(area, "part-m-00000", 1, OF_MAP), write(area, "part-m-00001", 1, OF_MAP)));
         assertPublished(List.of(OF_MAP));
-        assertThat(storage().verify(output())).isEqualTo(new OutputVerification("job-2", 2, 14, 2, List.of()));
+        assertThat(new Tables(storage()).verify(output()))
+                .isEqualTo(new OutputVerification("job-2", 2, 14, 2, List.of()));
     }
 
     @Test

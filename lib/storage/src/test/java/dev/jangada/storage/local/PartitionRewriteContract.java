@@ -12,6 +12,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -256,7 +257,8 @@ public abstract class PartitionRewriteContract {
 
     void assertClean(Path output, List<String> rows) throws IOException {
         assertThat(contents(".*")).isEqualTo(rows);
-        assertThat(Storages.byPath().verify(output.toString()).damages()).isEmpty();
+        assertThat(new Tables(Storages.byPath()).verify(output.toString()).damages())
+                .isEmpty();
         try (Stream<Path> paths = Files.walk(directory)) {
             assertThat(paths).noneMatch(path -> path.getFileName().toString().contains(".jangada-"));
         }

@@ -10,6 +10,7 @@ import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.local.LocalStorage;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class StoragesTest {
         assertThatThrownBy(() -> storage.open(files.get(1).path())).hasMessageContaining("not there: fake://x");
         assertThatThrownBy(() -> storage.output("fake://out", new JobIdentity("c", "l", "job-1")))
                 .hasMessageContaining("read only");
-        assertThatThrownBy(() -> storage.verify("fake://out")).hasMessageContaining("no checksums");
+        assertThatThrownBy(() -> new Tables(storage).verify("fake://out")).hasMessageContaining("keeps no manifests");
     }
 
     @Test

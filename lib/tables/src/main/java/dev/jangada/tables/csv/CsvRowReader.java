@@ -7,6 +7,7 @@ import dev.jangada.api.format.InputRange;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.common.InputNote;
+import dev.jangada.common.type.LateColumns;
 import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.RowProblem;
@@ -106,7 +107,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         boolean isPlain = scan.options().filters().isEmpty()
                 && all.stream().noneMatch(each -> scan.constants().containsKey(each.component()));
         this.records = isPlain && !all.isEmpty()
-                ? scan.newBatch(IntStream.range(0, batch.capacity()).toArray())
+                ? scan.newBatch(IntStream.range(0, batch.capacity()).toArray(), LateColumns.NONE)
                 : null;
         scanner.seek(range.start());
     }

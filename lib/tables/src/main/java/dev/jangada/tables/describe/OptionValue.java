@@ -12,6 +12,7 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TimePattern;
 import dev.jangada.tables.model.TypeNames;
 import dev.jangada.tables.parquet.ParquetFormat;
+import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,13 @@ record OptionValue(TableOption option, String text) {
 
     boolean flag() {
         return oneOf("true", "false").equals("true");
+    }
+
+    long limit() {
+        if (!text.matches("[0-9]{1,19}") || new BigInteger(text).bitLength() >= Long.SIZE) {
+            throw invalid("a whole number of at least 0");
+        }
+        return Long.parseLong(text);
     }
 
     FileFormat format() {

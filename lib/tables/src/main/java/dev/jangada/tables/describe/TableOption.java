@@ -23,6 +23,8 @@ public enum TableOption {
     FILE_COLUMN,
     /** fail or skip. */
     ON_ERROR,
+    /** The most bad rows that a job may skip. */
+    MAX_ERRORS,
     SEPARATOR,
     /** true, false or auto. */
     HEADER,

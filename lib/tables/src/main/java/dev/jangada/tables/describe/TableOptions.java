@@ -3,6 +3,7 @@ package dev.jangada.tables.describe;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.RejectOutput;
 import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvDialect.Quoting;
 import dev.jangada.tables.csv.CsvDialect.Trait;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
  * @param paths which columns come from the paths of the files
  * @param allowsMissingColumns whether files may have unrelated sets of columns
  * @param skipsBadRows whether bad rows are listed instead of failing the job
+ * @param maxErrors the most bad rows that a job may list
  */
 public record TableOptions(
         Optional<FileFormat> format,
@@ -41,7 +43,8 @@ public record TableOptions(
         Typing typing,
         Paths paths,
         boolean allowsMissingColumns,
-        boolean skipsBadRows) {
+        boolean skipsBadRows,
+        long maxErrors) {
 
     /** About the 20,480 rows that DuckDB samples, if they are wide. A survey takes about 0.2 s for it. */
     public static final long SAMPLE_BYTES = 4 << 20;
@@ -53,7 +56,8 @@ public record TableOptions(
             new Typing(true, SAMPLE_BYTES, Map.of(), List.of(), Caller.COMMAND),
             new Paths(true, Optional.empty()),
             false,
-            false);
+            false,
+            RejectOutput.DEFAULT_LIMIT);
 
     /**
      * What decides the types.
@@ -111,7 +115,7 @@ public record TableOptions(
             case PARTITIONS -> with(new Paths(value.flag(), paths.fileColumn));
             case FILE_COLUMN -> with(new Paths(paths.hasPartitions, Optional.of(text)));
             case ALLOW_MISSING_COLUMNS ->
-                new TableOptions(format, csv, given, typing, paths, value.flag(), skipsBadRows);
+                new TableOptions(format, csv, given, typing, paths, value.flag(), skipsBadRows, maxErrors);
             case ON_ERROR ->
                 new TableOptions(
                         format,
@@ -120,7 +124,10 @@ public record TableOptions(
                         typing,
                         paths,
                         allowsMissingColumns,
-                        value.oneOf("fail", "skip").equals("skip"));
+                        value.oneOf("fail", "skip").equals("skip"),
+                        maxErrors);
+            case MAX_ERRORS ->
+                new TableOptions(format, csv, given, typing, paths, allowsMissingColumns, skipsBadRows, value.limit());
             case SEPARATOR -> with(csv.withSeparator(value.character())).deciding(Choice.SEPARATOR, true);
             case HEADER -> withHeader(value.oneOf("true", "false", "auto"));
             case COLUMNS -> with(csv.withColumns(value.list())).deciding(Choice.HEADER, true);
@@ -176,23 +183,23 @@ public record TableOptions(
         } else {
             choices.remove(choice);
         }
-        return new TableOptions(format, csv, choices, typing, paths, allowsMissingColumns, skipsBadRows);
+        return new TableOptions(format, csv, choices, typing, paths, allowsMissingColumns, skipsBadRows, maxErrors);
     }
 
     public TableOptions withFormat(Optional<FileFormat> other) {
-        return new TableOptions(other, csv, given, typing, paths, allowsMissingColumns, skipsBadRows);
+        return new TableOptions(other, csv, given, typing, paths, allowsMissingColumns, skipsBadRows, maxErrors);
     }
 
     public TableOptions with(CsvDialect other) {
-        return new TableOptions(format, other, given, typing, paths, allowsMissingColumns, skipsBadRows);
+        return new TableOptions(format, other, given, typing, paths, allowsMissingColumns, skipsBadRows, maxErrors);
     }
 
     private TableOptions with(Typing other) {
-        return new TableOptions(format, csv, given, other, paths, allowsMissingColumns, skipsBadRows);
+        return new TableOptions(format, csv, given, other, paths, allowsMissingColumns, skipsBadRows, maxErrors);
     }
 
     private TableOptions with(Paths other) {
-        return new TableOptions(format, csv, given, typing, other, allowsMissingColumns, skipsBadRows);
+        return new TableOptions(format, csv, given, typing, other, allowsMissingColumns, skipsBadRows, maxErrors);
     }
 
     /** Returns these options for a language. */

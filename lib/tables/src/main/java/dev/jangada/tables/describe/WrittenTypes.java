@@ -8,6 +8,7 @@ import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.csv.CsvSniffer.Choice;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.DetectedValues;
+import dev.jangada.tables.model.FilePruner;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TypeNames;
 import java.util.Collections;
@@ -44,7 +45,7 @@ final class WrittenTypes {
 
     /** Collects the types of some files. None apply if a file lacks them, because its values could be anything. */
     WrittenTypes(List<ListedFile> files) {
-        if (files.stream().noneMatch(file -> file.types().isEmpty())) {
+        if (files.stream().noneMatch(file -> file.types().isEmpty() || FilePruner.isOfExternalTable(file))) {
             files.stream()
                     .map(ListedFile::types)
                     .distinct()

@@ -6,16 +6,17 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import java.time.ZoneId;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Reads and writes directory names of the form {@code key=value}, as Hive, Spark and DuckDB do. */
 public final class PartitionPath {
@@ -25,8 +26,10 @@ public final class PartitionPath {
     /** DuckDB up to 1.4 writes this for a missing value, and reads it in any case as one. */
     private static final String DUCKDB_NULL = "NULL";
 
-    /** The characters that Hive escapes, besides control characters. */
-    private static final String ESCAPED = "\"#%'*/:=?\\{[]^";
+    /** The control characters, and the others that Hive escapes. */
+    private static final BitSet IS_ESCAPED = IntStream.range(0, 0x100)
+            .filter(next -> Character.isISOControl(next) || "\"#%'*/:=?\\{[]^".indexOf(next) >= 0)
+            .collect(BitSet::new, BitSet::set, BitSet::or);
 
     /** The name of a part that records the types of its innermost directories; see {@link #withTypes}. */
     private static final Pattern TYPED_PART = Pattern.compile("/part-[mr]-[0-9]+[^./]*\\.as-([-a-z0-9_]+)\\.[^/]*$");
@@ -131,24 +134,19 @@ public final class PartitionPath {
      * file, in any format.
      */
     public static String withTypes(List<Shape.Field> fields, List<Object> values) {
-        StringJoiner path = new StringJoiner("/");
-        StringJoiner types = new StringJoiner("-", "/.as-", "");
+        StringBuilder path = new StringBuilder(64);
         boolean needsTypes = false;
         for (int i = 0; i < fields.size(); i++) {
             Shape.Scalar type = (Shape.Scalar) fields.get(i).shape().content();
             Object value = RowWriter.present(fields.get(i).shape(), values.get(i));
             try {
-                path.add(name(fields.get(i), values.get(i)));
+                path.append(i == 0 ? "" : "/").append(name(fields.get(i), values.get(i)));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
                         RowWriter.unwritable(fields.get(i).column(), values.get(i), e)
                                 .getMessage(),
                         e);
             }
-            types.add(
-                    value == null
-                            ? "null"
-                            : TypeNames.of(type).replaceAll("[(,]", "_").replace(")", ""));
             needsTypes |= value != null
                     && switch (type.kind()) {
                         case LONG, DATE, BOOLEAN -> false;
@@ -156,7 +154,15 @@ public final class PartitionPath {
                         default -> true;
                     };
         }
-        return needsTypes ? path.toString() + types : path.toString();
+        for (int i = 0; needsTypes && i < fields.size(); i++) {
+            Shape shape = fields.get(i).shape();
+            String type = RowWriter.present(shape, values.get(i)) == null
+                    ? "null"
+                    : TypeNames.of((Shape.Scalar) shape.content());
+            path.append(i == 0 ? "/.as-" : "-")
+                    .append(type.replace('(', '_').replace(',', '_').replace(")", ""));
+        }
+        return path.toString();
     }
 
     /** Returns the types that the name of a file records for its directories, by their keys. */
@@ -173,13 +179,20 @@ public final class PartitionPath {
         return types;
     }
 
+    /** Returns the text itself if nothing needs an escape. It is called for every row. */
     private static String escape(String text) {
+        boolean looksNull = text.equalsIgnoreCase(DUCKDB_NULL);
+        int plain = 0;
+        while (!looksNull && plain < text.length() && !IS_ESCAPED.get(text.charAt(plain))) {
+            plain++;
+        }
+        if (plain == text.length()) {
+            return text;
+        }
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char next = text.charAt(i);
-            if (ESCAPED.indexOf(next) >= 0
-                    || Character.isISOControl(next)
-                    || (i == 0 && text.equalsIgnoreCase(DUCKDB_NULL))) {
+            if (IS_ESCAPED.get(next) || (i == 0 && looksNull)) {
                 escaped.append(HexFormat.of()
                         .withPrefix("%")
                         .withUpperCase()

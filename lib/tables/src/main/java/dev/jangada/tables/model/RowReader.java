@@ -31,6 +31,9 @@ public abstract class RowReader implements Closeable {
     /** The number of rows that the reader has left out because they fail a filter. */
     protected long droppedRows;
 
+    /** Whether another reader lists the bad rows. No batch may then pass one on, even if its bad value is unused. */
+    protected boolean dropsBadRows;
+
     /**
      * Reads the next row into the fields that the file has columns for.
      *

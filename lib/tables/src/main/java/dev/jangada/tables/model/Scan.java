@@ -4,6 +4,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.internal.codec.ColumnVectors;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.common.type.LateColumns;
 import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.Shape.Field;
 import java.time.ZoneId;
@@ -56,11 +57,11 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
      *
      * @param rows the array in which the reader lists the rows of each batch
      */
-    public @Nullable RecordBatch newBatch(int[] rows) {
+    public @Nullable RecordBatch newBatch(int[] rows, LateColumns late) {
         if (!(shape.constructor() instanceof Shape.Constructor known) || !ColumnVectors.supports(known.record())) {
             return null;
         }
-        RecordBatch batch = new RecordBatch(known.record(), rows);
+        RecordBatch batch = new RecordBatch(known.record(), rows, late);
         for (int column = 0; column < shape.fields().size(); column++) {
             Object constant = constants.getOrDefault(column, Optional.empty());
             Object value = constant instanceof Optional<?> maybe ? maybe.orElse(null) : constant;

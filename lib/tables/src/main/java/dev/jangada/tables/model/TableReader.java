@@ -51,6 +51,7 @@ public final class TableReader<T> implements ReadFormat.Reader<T>, RecordBatch.S
         this.rows = rows;
         this.mode = mode;
         this.result = result;
+        rows.dropsBadRows = mode == Mode.GOOD;
         this.lines = new LineCounter(scan.range());
         this.values = RowReader.missingValues(scan.shape());
         scan.constants().forEach((field, value) -> values[field] = value);

@@ -1,14 +1,18 @@
 package dev.jangada.tables.parquet;
 
 import dev.jangada.api.internal.codec.ColumnVectors;
+import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.common.type.LateColumns;
 import dev.jangada.common.type.RecordBatch;
 import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.apache.parquet.format.Type;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +21,12 @@ import org.jspecify.annotations.Nullable;
  * Selects the rows of a batch that can satisfy the filters, and converts their values to a {@link RecordBatch}, one
  * column after the other. It leaves nested records and all bad rows to {@link FieldAssembler}, so it never has to
  * report a problem. Owned by one thread.
+ *
+ * <p>A column is converted late, when an operator asks for it, unless one of its values could make a row bad. A bad
+ * row is thus found whether or not the job needs it. The exceptions are what the format forbids: a corrupt page, a
+ * wrong count of nulls, and a string that is not UTF-8.
  */
-final class BatchColumns {
+final class BatchColumns implements LateColumns {
 
     private static final byte PASSES = 1;
     private static final byte FAILS = 2;
@@ -33,6 +41,22 @@ final class BatchColumns {
 
     private int count;
 
+    /** The number of rows of the batch that are not deleted. */
+    private int live;
+
+    /** The dictionary of a column that comes from a directory, or that the file lacks. Each file has its own. */
+    private final Dictionary constant = new Dictionary() {
+        @Override
+        public int size() {
+            return 1;
+        }
+
+        @Override
+        public boolean appendCodes(int[] rows, int size, int[] codes) {
+            return true;
+        }
+    };
+
     BatchColumns(Scan scan, @Nullable FieldAssembler[] assemblers, int capacity) {
         this.selected = new int[capacity];
         this.fields = new Field[assemblers.length];
@@ -46,19 +70,23 @@ final class BatchColumns {
             FieldAssembler assembler = assemblers[i];
             // The reader of the table compares a column with its directory, so no row may be dropped before that.
             boolean isSingle = assembler != null
+                    && !assembler.cursors().isEmpty()
                     && shape.content() instanceof Shape.Scalar
                     && !scan.constants().containsKey(i);
             fields[i] = new Field(
                     assembler != null && isSingle ? assembler.cursors().get(0) : null, shape, filters);
             if (assembler == null) {
-                Object constant = scan.constants().getOrDefault(i, Optional.empty());
-                builds &= filters.stream().allMatch(filter -> filter.accepts(constant));
+                Object value = scan.constants().getOrDefault(i, Optional.empty());
+                builds &= filters.stream().allMatch(filter -> filter.accepts(value));
             } else {
                 // Each row gets its own copy of an array, so a batch of them could be far larger than its pages.
                 builds &= isSingle && !shape.content().typeName().equals("byte[]");
             }
         }
-        this.records = builds ? scan.newBatch(selected) : null;
+        this.records = builds ? scan.newBatch(selected, this) : null;
+        for (int i = 0; records != null && i < fields.length; i++) {
+            fields[i].prepare(records.vectors().type(i));
+        }
     }
 
     /** Returns the records of the selected rows, or null if every row has to be read value by value. */
@@ -72,12 +100,19 @@ final class BatchColumns {
         Stream.of(fields).forEach(field -> field.answers = new byte[0]);
     }
 
-    /** Processes the batch that the cursors have loaded, and returns the number of selected rows. */
-    int select(int rows) {
+    /**
+     * Processes the batch that the cursors have loaded, and returns the number of selected rows.
+     *
+     * @param isDeleted tests a row of the batch; null if the file has no deleted rows
+     * @param isStrict whether to look for what the format forbids, too
+     */
+    int select(int rows, @Nullable IntPredicate isDeleted, boolean isStrict) throws IOException {
+        count = 0;
         for (int row = 0; row < rows; row++) {
-            selected[row] = row;
+            selected[count] = row;
+            count += isDeleted != null && isDeleted.test(row) ? 0 : 1;
         }
-        count = rows;
+        live = count;
         for (Field field : fields) {
             if (field.cursor != null && !field.filters.isEmpty()) {
                 field.filter(field.cursor);
@@ -86,10 +121,70 @@ final class BatchColumns {
         if (records != null) {
             records.start(count);
             for (int i = 0; i < fields.length; i++) {
-                fields[i].convert(records, i);
+                fields[i].check(records, i, isStrict);
             }
         }
         return count;
+    }
+
+    @Override
+    public int convert(int column, int[] rows, int size) {
+        ColumnCursor cursor = fields[column].cursor;
+        if (cursor == null || records == null || !fields[column].isLate) {
+            return 0;
+        }
+        try {
+            cursor.decode();
+            fields[column].convert(cursor, records, column, rows, size);
+        } catch (IOException | RuntimeException corrupt) {
+            markBad(records, rows, size);
+        }
+        return size;
+    }
+
+    @Override
+    public byte @Nullable [] locate(int column, int[] rows, int size) {
+        ColumnCursor cursor = fields[column].cursor;
+        if (cursor == null || records == null || !fields[column].isLate) {
+            return null;
+        }
+        try {
+            cursor.decode();
+            byte[] text = cursor.text();
+            if (text != null) {
+                fields[column].locate(cursor, text, records, records.vectors().spans(column), rows, size);
+            }
+            return text;
+        } catch (IOException | RuntimeException corrupt) {
+            markBad(records, rows, size);
+            return null;
+        }
+    }
+
+    /** Leaves rows to {@link FieldAssembler}, which meets the same failure and reports it. */
+    private static void markBad(RecordBatch batch, int[] rows, int size) {
+        for (int i = 0; i < size; i++) {
+            batch.markBad(rows[i]);
+        }
+    }
+
+    @Override
+    public @Nullable Dictionary dictionary(int column) {
+        ColumnCursor cursor = fields[column].cursor;
+        try {
+            if (cursor != null) {
+                cursor.decode();
+                return cursor.codes();
+            }
+        } catch (IOException | RuntimeException corrupt) {
+            return null; // The conversion meets the same failure.
+        }
+        return constant;
+    }
+
+    /** Returns how many rows of the batch have failed a filter. */
+    int filtered() {
+        return live - count;
     }
 
     /** Returns the index in the batch of one of the selected rows. */
@@ -109,6 +204,12 @@ final class BatchColumns {
         /** The result of the filters for each entry of the dictionary, or 0 if it is not known yet. */
         private byte[] answers = {};
 
+        /** Whether the words of the page are those of the vector, once they are known to fit an {@code int}. */
+        private boolean hasSameBits;
+
+        private boolean isNarrowed;
+        private boolean isLate;
+
         Field(@Nullable ColumnCursor cursor, Shape shape, List<ColumnFilter> filters) {
             this.cursor = cursor;
             this.isOptional = shape.isOptional();
@@ -116,7 +217,8 @@ final class BatchColumns {
         }
 
         /** Drops the rows whose value fails a filter. A bad value stays, so that it is reported. */
-        void filter(ColumnCursor from) {
+        void filter(ColumnCursor from) throws IOException {
+            from.decode();
             boolean usesDictionary = from.dictionarySize() > 0;
             if (answers.length < from.dictionarySize()) {
                 answers = new byte[from.dictionarySize()];
@@ -148,45 +250,68 @@ final class BatchColumns {
             return true;
         }
 
-        void convert(RecordBatch to, int column) {
-            if (cursor == null) {
-                return;
-            }
-            Class<?> type = to.vectors().type(column);
-            Type stored = cursor.column().element().getType();
-            boolean isWhole = stored == Type.INT32 || stored == Type.INT64;
-            boolean hasSameBits = isWhole
-                    ? type == long.class || type == int.class
-                    : stored == Type.DOUBLE ? type == double.class : type == boolean.class && stored == Type.BOOLEAN;
-            if (!hasSameBits || !cursor.column().isPlain()) {
-                convertValues(cursor, to, column);
-            } else if ((type == int.class && stored == Type.INT64)
-                    || !cursor.copyWords(to.vectors().words(column))) {
-                copyWords(cursor, to, column, type == int.class ? Integer.SIZE : 0);
+        void prepare(Class<?> type) {
+            if (cursor != null) {
+                Type stored = cursor.column().element().getType();
+                boolean isWhole = stored == Type.INT32 || stored == Type.INT64;
+                hasSameBits = cursor.column().isPlain()
+                        && ((isWhole && (type == long.class || type == int.class))
+                                || (stored == Type.DOUBLE && type == double.class)
+                                || (stored == Type.BOOLEAN && type == boolean.class));
+                isNarrowed = type == int.class && stored == Type.INT64;
+                isLate = hasSameBits ? !isNarrowed : cursor.convertsAll();
             }
         }
 
-        private void copyWords(ColumnCursor from, RecordBatch to, int column, int unusedBits) {
-            long[] words = to.vectors().words(column);
-            for (int i = 0; i < count; i++) {
-                int row = selected[i];
+        /** Marks the selected rows that this column makes bad. That may need their conversion. */
+        void check(RecordBatch to, int column, boolean isStrict) throws IOException {
+            if (cursor != null && !isLate) {
+                cursor.decode();
+                convert(cursor, to, column, selected, count);
+            } else if (cursor != null && (isStrict || (!isOptional && cursor.mayHaveNulls()))) {
+                cursor.decode();
+                byte[] text = cursor.text();
+                if (text != null && isStrict) {
+                    locate(cursor, text, to, to.vectors().spans(column), selected, count);
+                }
+                for (int i = 0; !isOptional && i < count; i++) {
+                    if (!cursor.hasValue(selected[i])) {
+                        to.markBad(selected[i]);
+                    }
+                }
+            }
+        }
+
+        void convert(ColumnCursor from, RecordBatch to, int column, int[] rows, int size) {
+            if (!hasSameBits) {
+                convertValues(from, to, column, rows, size);
+            } else if (isNarrowed
+                    || size < selected.length / 4
+                    || !from.copyWords(to.vectors().words(column))) {
+                copyWords(from, to, to.vectors().words(column), rows, size);
+            }
+        }
+
+        private void copyWords(ColumnCursor from, RecordBatch to, long[] words, int[] rows, int size) {
+            for (int i = 0; i < size; i++) {
+                int row = rows[i];
                 long word = from.hasValue(row) ? from.word(row) : 0;
                 words[row] = word;
-                if (!from.hasValue(row) || word << unusedBits >> unusedBits != word) {
+                if (!from.hasValue(row) || (isNarrowed && (int) word != word)) {
                     to.markBad(row);
                 }
             }
         }
 
-        private void convertValues(ColumnCursor from, RecordBatch to, int column) {
+        private void convertValues(ColumnCursor from, RecordBatch to, int column, int[] rows, int size) {
             ColumnVectors vectors = to.vectors();
             @Nullable Object[] objects = vectors.objects(column);
             boolean isPlain = objects.length > 0 && vectors.type(column) != Optional.class;
-            if (count < selected.length) {
+            if (size < selected.length) {
                 Arrays.fill(objects, null); // Large values of earlier batches must not accumulate.
             }
-            for (int i = 0; i < count; i++) {
-                int row = selected[i];
+            for (int i = 0; i < size; i++) {
+                int row = rows[i];
                 Object value = from.hasValue(row) ? from.value(row) : isOptional ? null : RowReader.INVALID;
                 if (value == RowReader.INVALID) {
                     to.markBad(row);
@@ -194,6 +319,21 @@ final class BatchColumns {
                     objects[row] = value;
                 } else {
                     vectors.set(column, row, value);
+                }
+            }
+        }
+
+        void locate(ColumnCursor from, byte[] text, RecordBatch to, long[] spans, int[] rows, int size) {
+            for (int i = 0; i < size; i++) {
+                int row = rows[i];
+                long span = from.hasValue(row) ? from.word(row) : ColumnVectors.NO_TEXT;
+                spans[row] = span;
+                boolean isGood = span == ColumnVectors.NO_TEXT
+                        ? isOptional
+                        : ByteScan.isAscii(text, (int) (span >>> Integer.SIZE), (int) span)
+                                || from.value(row) != RowReader.INVALID;
+                if (!isGood) {
+                    to.markBad(row);
                 }
             }
         }

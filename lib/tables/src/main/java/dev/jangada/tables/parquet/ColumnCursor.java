@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.common.type.LateColumns;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Shape;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.DataPageHeaderV2;
 import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.Statistics;
 import org.apache.parquet.format.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * level and, at the highest definition level, a value. A batch never extends beyond a page.
  *
  * <p>Each value is decoded to a <i>word</i>: the bits of a number, the offset and the length of some bytes, or an index
- * into the dictionary. It becomes an object only on request. Corrupt data causes an {@link IOException} or a
- * {@link RuntimeException}. Owned by one thread.
+ * into the dictionary. It becomes an object only on request. A page is decompressed only if one of its batches is
+ * {@linkplain #decode decoded}. Corrupt data causes an {@link IOException} or a {@link RuntimeException}. Owned by one
+ * thread.
  */
 final class ColumnCursor {
 
@@ -58,7 +61,22 @@ final class ColumnCursor {
     private final PageSource pages;
 
     private long entriesInChunk;
+    private boolean mayHaveNulls;
     private int entriesInPage;
+
+    /** The current page, until its decoders are created. */
+    private PageSource.@Nullable Page unopened;
+
+    private int pageSize;
+
+    /** The entries of the page before the batch that the decoders have not passed. */
+    private int undecoded;
+
+    private boolean isDecoded = true;
+
+    /** What has left the decoders in an unknown state. */
+    private @Nullable Exception failure;
+
     private int maxBatch;
     private Decoder repetitionDecoder = EMPTY;
     private Decoder definitionDecoder = EMPTY;
@@ -66,6 +84,7 @@ final class ColumnCursor {
     private boolean usesDictionary;
 
     private long[] dictionary = {};
+    private LateColumns.Dictionary codes = new Codes();
     private byte[] dictionaryBytes = {};
 
     /** The converted values of the dictionary, which are created on first use. */
@@ -129,10 +148,25 @@ final class ColumnCursor {
         return maxRepetition > 0;
     }
 
+    /** Returns whether only bytes that the format forbids could make the conversion of a value fail. */
+    boolean convertsAll() {
+        return isString
+                ? column.shape().kind() == Primitive.STRING
+                : column.decodesAll() && conversion.equals(UnaryOperator.identity());
+    }
+
+    /** Returns whether the schema and the statistics of the chunk leave open that a value is missing. */
+    boolean mayHaveNulls() {
+        return mayHaveNulls;
+    }
+
     /** Moves to the first entry of a column chunk. */
     void start(ColumnMetaData chunk, int bufferBytes, int batchSize) throws IOException {
         pages.start(chunk, bufferBytes);
         entriesInChunk = chunk.getNum_values();
+        Statistics statistics = chunk.getStatistics();
+        mayHaveNulls = maxDefinition > 0
+                && !(statistics != null && statistics.isSetNull_count() && statistics.getNull_count() == 0);
         dictionaryBytes = new byte[0];
         if (words.length < batchSize) {
             repetitions = new long[batchSize];
@@ -149,11 +183,38 @@ final class ColumnCursor {
         return Math.min(entriesInPage, maxBatch);
     }
 
-    /** Decodes the next batch, and moves to its first entry. */
+    /** Moves to the first entry of the next batch. */
     void load(int count) {
+        undecoded += isDecoded ? 0 : size;
+        isDecoded = false;
         entriesInPage -= count;
         size = count;
         at = 0;
+    }
+
+    /** Decodes the batch, unless that is done. The methods that take the number of an entry need this. */
+    void decode() throws IOException {
+        if (!isDecoded && failure == null) {
+            try {
+                openPage();
+                for (int count; undecoded > 0; undecoded -= count) {
+                    count = Math.min(undecoded, maxBatch);
+                    decodeNext(count);
+                }
+                decodeNext(size);
+                isDecoded = true;
+            } catch (IOException | RuntimeException e) {
+                failure = e;
+            }
+        }
+        if (failure instanceof IOException checked) {
+            throw checked;
+        } else if (failure instanceof RuntimeException unchecked) {
+            throw unchecked;
+        }
+    }
+
+    private void decodeNext(int count) {
         if (maxRepetition > 0) {
             repetitionDecoder.read(repetitions, count);
         }
@@ -161,18 +222,19 @@ final class ColumnCursor {
         if (isDense) {
             valueDecoder.read(words, count);
         } else {
-            loadSparse();
+            decodeSparse(count);
         }
     }
 
-    private void loadSparse() {
-        definitionDecoder.read(definitions, size);
+    private void decodeSparse(int count) {
+        definitionDecoder.read(definitions, count);
         int values = 0;
-        for (int i = 0; i < size; i++) {
+        for (int i = 0; i < count; i++) {
             values += definitions[i] == maxDefinition ? 1 : 0;
         }
         valueDecoder.read(words, values);
-        for (int i = size - 1; values > 0 && i >= values; i--) {
+        isDense = values == count;
+        for (int i = count - 1; values > 0 && i >= values; i--) {
             words[i] = words[values - 1];
             values -= definitions[i] == maxDefinition ? 1 : 0;
         }
@@ -181,6 +243,9 @@ final class ColumnCursor {
     private boolean hasEntry() throws IOException {
         if (at == size && available() > 0) {
             load(available());
+        }
+        if (at < size && !isDecoded) {
+            decode();
         }
         return at < size;
     }
@@ -222,6 +287,37 @@ final class ColumnCursor {
     /** Returns the size of the dictionary that the batch uses, or 0 if it uses none. */
     int dictionarySize() {
         return usesDictionary ? dictionary.length : 0;
+    }
+
+    /** Returns the dictionary that the batch uses, or null. */
+    LateColumns.@Nullable Dictionary codes() {
+        return usesDictionary ? codes : null;
+    }
+
+    /** The indexes into one dictionary. A missing value has the code after them. */
+    private final class Codes implements LateColumns.Dictionary {
+        @Override
+        public int size() {
+            return dictionary.length + 1;
+        }
+
+        @Override
+        public boolean appendCodes(int[] entries, int count, int[] out) {
+            int missing = dictionary.length;
+            long invalid = 0;
+            for (int i = 0; i < count; i++) {
+                boolean hasValue = hasValue(entries[i]);
+                long code = hasValue ? words[entries[i]] : missing;
+                invalid |= hasValue ? missing - 1 - code : 0;
+                out[i] = out[i] * (missing + 1) + (int) code;
+            }
+            return invalid >= 0;
+        }
+    }
+
+    /** Returns the array that the {@link #word}s of strings point into, or null unless they are the UTF-8 of values. */
+    byte @Nullable [] text() {
+        return !isString ? null : usesDictionary ? dictionaryBytes : bytes;
     }
 
     /** Returns the index into the dictionary of an entry of the batch. */
@@ -302,25 +398,42 @@ final class ColumnCursor {
                     header.getDictionary_page_header().getNum_values());
         } else if (header.isSetData_page_header()) {
             DataPageHeader data = header.getData_page_header();
-            beginPage(data.getNum_values());
+            beginPage(page, data.getNum_values(), data.getEncoding());
+        } else if (header.isSetData_page_header_v2()) {
+            DataPageHeaderV2 data = header.getData_page_header_v2();
+            beginPage(page, data.getNum_values(), data.getEncoding());
+        }
+    }
+
+    private void beginPage(PageSource.Page page, int entries, Encoding encoding) throws IOException {
+        require(entries >= 0 && entries <= entriesInChunk, "a page has more values than its column");
+        pageSize = entries;
+        entriesInPage = entries;
+        entriesInChunk -= entries;
+        maxBatch = words.length;
+        unopened = page;
+        undecoded = 0;
+        isDecoded = true;
+        if (encoding == Encoding.DELTA_BYTE_ARRAY) {
+            openPage(); // Its content limits the size of a batch.
+        }
+    }
+
+    private void openPage() throws IOException {
+        PageSource.Page page = unopened;
+        unopened = null;
+        if (page != null && page.header().isSetData_page_header()) {
+            DataPageHeader data = page.header().getData_page_header();
             ByteBuffer in = pages.content(page, true);
             repetitionDecoder = levels(in, data.getRepetition_level_encoding(), maxRepetition);
             definitionDecoder = levels(in, data.getDefinition_level_encoding(), maxDefinition);
             valueDecoder = values(take(in, in.remaining()), data.getEncoding());
-        } else if (header.isSetData_page_header_v2()) {
-            DataPageHeaderV2 data = header.getData_page_header_v2();
-            beginPage(data.getNum_values());
+        } else if (page != null) {
+            DataPageHeaderV2 data = page.header().getData_page_header_v2();
             repetitionDecoder = runs(take(page.stored(), data.getRepetition_levels_byte_length()), maxRepetition);
             definitionDecoder = runs(take(page.stored(), data.getDefinition_levels_byte_length()), maxDefinition);
             valueDecoder = values(pages.content(page, data.isIs_compressed()), data.getEncoding());
         }
-    }
-
-    private void beginPage(int entries) {
-        require(entries >= 0 && entries <= entriesInChunk, "a page has more values than its column");
-        entriesInPage = entries;
-        entriesInChunk -= entries;
-        maxBatch = words.length;
     }
 
     private void readDictionary(ByteBuffer content, int count) {
@@ -331,6 +444,7 @@ final class ColumnCursor {
         content.get(0, dictionaryBytes, 0, content.remaining());
         dictionary = new long[count];
         converted = new Object[count];
+        codes = new Codes();
         plain(take(ByteBuffer.wrap(dictionaryBytes), content.remaining()), "a dictionary is too short")
                 .read(dictionary, count);
     }
@@ -343,7 +457,7 @@ final class ColumnCursor {
         require(encoding == Encoding.BIT_PACKED, "a page has an invalid encoding of levels");
         // This old encoding starts with the highest bit of each byte and of each level.
         int width = BytesUtils.getWidthFromMaxInt(max);
-        ByteBuffer packed = take(in, (int) (((long) entriesInPage * width + Byte.SIZE - 1) / Byte.SIZE));
+        ByteBuffer packed = take(in, (int) (((long) pageSize * width + Byte.SIZE - 1) / Byte.SIZE));
         for (int i = 0; i < packed.limit(); i++) {
             packed.put(i, (byte) (Integer.reverse(packed.get(i)) >>> (Integer.SIZE - Byte.SIZE)));
         }
@@ -413,13 +527,13 @@ final class ColumnCursor {
 
     /** Decodes the delta encodings and {@code BYTE_STREAM_SPLIT} with the library. */
     private Decoder rare(ByteBuffer data, Encoding encoding) throws IOException {
-        int[] left = {EncodingChecks.values(data, encoding, entriesInPage)};
+        int[] left = {EncodingChecks.values(data, encoding, pageSize)};
         if (encoding == Encoding.DELTA_BYTE_ARRAY) {
             maxBatch = Math.min(maxBatch, 1 + MAX_EXPANDED_BYTES / data.remaining());
         }
         ValuesReader reader = org.apache.parquet.column.Encoding.valueOf(encoding.name())
                 .getValuesReader(column.descriptor(), ValuesType.VALUES);
-        reader.initFromPage(entriesInPage, ByteBufferInputStream.wrap(data));
+        reader.initFromPage(pageSize, ByteBufferInputStream.wrap(data));
         ByteSink expanded = new ByteSink(Long.SIZE);
         return (out, count) -> {
             left[0] -= count;

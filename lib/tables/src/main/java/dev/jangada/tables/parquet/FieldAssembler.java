@@ -47,7 +47,15 @@ final class FieldAssembler {
     private final @Nullable FieldAssembler[] children;
 
     private final List<ColumnCursor> cursors = new ArrayList<>();
-    private final ColumnCursor first;
+
+    /** Null for a field that only the file's table has. */
+    private final @Nullable ColumnCursor first;
+
+    /** The value of such a field. */
+    private @Nullable Object constant;
+
+    /** Reads a stored field of a struct whose wanted fields are all absent, to see where the struct is null. */
+    private @Nullable FieldAssembler witness;
 
     FieldAssembler(Scan scan, RowReader rows, StoredField stored, Shape shape, String name) throws FormatException {
         this.rows = rows;
@@ -55,7 +63,10 @@ final class FieldAssembler {
         this.shape = shape;
         this.name = name;
         Shape content = shape.content();
-        if (stored.kind() == StoredField.Kind.VALUE) {
+        if (stored.absence().isPresent()) {
+            this.constant = constant(scan, stored.absence().get());
+            this.children = new FieldAssembler[0];
+        } else if (stored.kind() == StoredField.Kind.VALUE) {
             StoredColumn column = stored.leaves().get(0);
             cursors.add(new ColumnCursor(
                     column,
@@ -80,11 +91,36 @@ final class FieldAssembler {
             throw scan.mismatch(name, stored.shape().content().typeName(), content);
         }
         Stream.of(children).filter(Objects::nonNull).forEach(child -> cursors.addAll(child.cursors));
-        if (cursors.isEmpty()) {
+        if (cursors.isEmpty() && Stream.of(children).anyMatch(Objects::nonNull)) {
+            StoredField present = stored.children().stream()
+                    .filter(child -> child.absence().isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            witness = new FieldAssembler(scan, rows, present, present.shape(), name);
+            cursors.addAll(witness.cursors);
+        } else if (cursors.isEmpty() && stored.absence().isEmpty()) {
             throw scan.failure(
                     "has none of the components of " + content.typeName() + " in column " + PrintableText.quoted(name));
         }
-        this.first = cursors.get(0);
+        this.first = cursors.isEmpty() ? null : cursors.get(0);
+    }
+
+    private @Nullable Object constant(Scan scan, StoredField.Absence absence) throws FormatException {
+        if (absence.value().isEmpty()) {
+            return null;
+        } else if (absence.shape().content() instanceof Shape.Scalar type
+                && shape.content() instanceof Shape.Scalar wanted) {
+            Optional<UnaryOperator<Object>> conversion =
+                    Conversions.between(type.kind(), wanted, scan.options().zone());
+            try {
+                if (conversion.isPresent()) {
+                    return conversion.get().apply(absence.value().get());
+                }
+            } catch (IllegalArgumentException e) {
+                throw scan.failure("has a value in column " + PrintableText.quoted(name) + " that " + e.getMessage());
+            }
+        }
+        throw scan.mismatch(name, absence.shape().content().typeName(), shape.content());
     }
 
     /** Returns an assembler for each field of a record, or null for a field that is not read from the file. */
@@ -138,6 +174,9 @@ final class FieldAssembler {
 
     /** Reads the next value, whose entries must have a repetition level. */
     Object read(int repetition) throws IOException {
+        if (first == null) {
+            return rows.store(shape, name, constant instanceof byte[] bytes ? bytes.clone() : constant);
+        }
         int definition = first.definition();
         if (definition < stored.definition()) {
             require(stored.isNullable() && definition == stored.definition() - 1, BAD_LEVELS);
@@ -153,7 +192,7 @@ final class FieldAssembler {
                         yield first.takeValue();
                     }
                     case STRUCT -> struct(repetition);
-                    case LIST, MAP -> entries(repetition);
+                    case LIST, MAP -> entries(first, repetition);
                 });
     }
 
@@ -169,6 +208,9 @@ final class FieldAssembler {
         Shape.Struct struct = (Shape.Struct) shape.content();
         Object[] values = RowReader.missingValues(struct);
         readFields(children, repetition, values);
+        if (witness != null) {
+            var unused = witness.read(repetition);
+        }
         return rows.construct(struct, values);
     }
 
@@ -181,9 +223,9 @@ final class FieldAssembler {
         }
     }
 
-    private Object entries(int repetition) throws IOException {
+    private Object entries(ColumnCursor lead, int repetition) throws IOException {
         List<Object> parts = new ArrayList<>();
-        if (first.definition() == stored.definition()) {
+        if (lead.definition() == stored.definition()) {
             skip(repetition, stored.definition());
         } else {
             do {
@@ -194,7 +236,7 @@ final class FieldAssembler {
                 for (FieldAssembler child : children) {
                     parts.add(Objects.requireNonNull(child).read(level));
                 }
-            } while (first.repetition() == stored.repetition());
+            } while (lead.repetition() == stored.repetition());
         }
         if (stored.kind() == StoredField.Kind.LIST) {
             return Collections.unmodifiableList(parts);

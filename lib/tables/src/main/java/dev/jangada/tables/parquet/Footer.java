@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.tables.model.TableMapping;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.FileMetaData;
@@ -24,8 +27,10 @@ import org.apache.parquet.format.Util;
  * @param metadata the metadata as it is stored
  * @param root the schema
  * @param length the number of bytes from the start of the footer to the end of the file
+ * @param isPlain false if the stored rows are not those of the file's {@linkplain TableMapping external table}, so that
+ *     only our own reader may decode them
  */
-record Footer(FileMetaData metadata, StoredField root, int length) {
+record Footer(FileMetaData metadata, StoredField root, int length, boolean isPlain) {
 
     /** The footer's length and the magic number. */
     private static final int TAIL_BYTES = 8;
@@ -57,13 +62,34 @@ record Footer(FileMetaData metadata, StoredField root, int length) {
         Footer footer;
         try {
             FileMetaData metadata = Util.readFileMetaData(new ByteArrayInputStream(bytes), size);
-            footer =
-                    new Footer(metadata, StoredField.parse(metadata.getSchema(), entries(metadata)), size + TAIL_BYTES);
+            footer = new Footer(
+                    metadata, StoredField.parse(metadata.getSchema(), entries(metadata)), size + TAIL_BYTES, true);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw ParquetFormat.corrupt(file, "its footer cannot be read (" + ParquetFormat.describe(e) + ")");
         }
         footer.checkRowGroups(file, start);
-        return footer;
+        Optional<TableMapping> mapping = TableMapping.of(file);
+        return mapping.isEmpty() ? footer : MappedSchema.apply(file, footer, mapping.get());
+    }
+
+    /** Returns the end of a file with the present metadata. */
+    byte[] encode(InputRange file) throws IOException {
+        ByteArrayOutputStream tail = new ByteArrayOutputStream();
+        try {
+            Util.writeFileMetaData(metadata, tail);
+        } catch (IOException e) {
+            throw new FormatException(
+                    "file " + file.fileName()
+                            + " uses a newer type of Parquet than this release knows: write it again"
+                            + " without that",
+                    e);
+        }
+        tail.write(ByteBuffer.allocate(Integer.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(tail.size())
+                .array());
+        tail.write(ParquetFormat.MAGIC.getBytes(ISO_8859_1));
+        return tail.toByteArray();
     }
 
     private static FormatException encrypted(InputRange file) {
@@ -71,7 +97,7 @@ record Footer(FileMetaData metadata, StoredField root, int length) {
                 "file " + file.fileName() + " uses Parquet encryption, which is not supported: decrypt it first");
     }
 
-    private static Map<String, String> entries(FileMetaData metadata) {
+    static Map<String, String> entries(FileMetaData metadata) {
         Map<String, String> values = new HashMap<>();
         for (KeyValue each :
                 metadata.isSetKey_value_metadata() ? metadata.getKey_value_metadata() : List.<KeyValue>of()) {

@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
-import java.io.ByteArrayOutputStream;
+import dev.jangada.tables.model.TableMapping;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -20,7 +19,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies some row groups and columns of a Parquet file into a sparse local file, for a library that reads only those.
- * Not thread-safe.
+ * The rows of a file that is not {@linkplain Footer#isPlain plain} are encoded again. Not thread-safe.
  */
 public final class ParquetExcerpt {
     private static final int BUFFER_BYTES = 256 << 10;
@@ -44,6 +45,7 @@ public final class ParquetExcerpt {
 
     private final InputRange file;
     private final Footer footer;
+    private final long deletedRows;
     private List<RowGroup> groups;
 
     /** The encoded footer for {@link #groups}, or nothing if it has not been needed yet. */
@@ -56,6 +58,7 @@ public final class ParquetExcerpt {
         this.groups = footer.metadata().getRow_groups().stream()
                 .filter(group -> group.getNum_rows() > 0 && start(group) >= file.start() && start(group) < file.end())
                 .toList();
+        this.deletedRows = footer.isPlain() ? 0 : countDeleted();
         groups.forEach(this::keepValidBounds);
         footer.metadata()
                 .setColumn_orders(Collections.nCopies(
@@ -85,18 +88,40 @@ public final class ParquetExcerpt {
                 .orElse(0);
     }
 
+    private long countDeleted() throws IOException {
+        LongPredicate isDeleted = TableMapping.of(file).orElseThrow().deleted();
+        long count = 0;
+        long first = 0;
+        for (RowGroup group : footer.metadata().getRow_groups()) {
+            if (start(group) >= file.start() && start(group) < file.end()) {
+                count += LongStream.range(first, first + group.getNum_rows())
+                        .filter(isDeleted)
+                        .count();
+            }
+            first += group.getNum_rows();
+        }
+        return count;
+    }
+
     /** Returns the number of rows in the selected groups. */
     public long rows() {
-        return groups.stream().mapToLong(RowGroup::getNum_rows).sum();
+        return groups.isEmpty()
+                ? 0
+                : groups.stream().mapToLong(RowGroup::getNum_rows).sum() - deletedRows;
     }
 
     /** Returns a value that is equal for files with the same schema. */
     public Object schemaKey() {
-        return footer.metadata().getSchema();
+        return footer.isPlain()
+                ? footer.metadata().getSchema()
+                : TableMapping.of(file).orElseThrow().root();
     }
 
     /** Drops the selected groups with these indexes, and those that follow the first {@code maxRows} remaining rows. */
     public void drop(Set<Integer> indexes, long maxRows) {
+        if (!footer.isPlain() && maxRows > 0) {
+            return;
+        }
         List<RowGroup> kept = new ArrayList<>();
         long rows = 0;
         for (int i = 0; i < groups.size() && rows < maxRows; i++) {
@@ -111,11 +136,27 @@ public final class ParquetExcerpt {
         }
     }
 
+    /** Replaces a file by one from which only the schema and the statistics can be read. */
+    public void writeFooter(Path target) throws IOException {
+        if (footer.isPlain()) {
+            write(target, column -> false);
+        } else {
+            Files.write(target, MappedRows.empty(file));
+        }
+    }
+
     /**
      * Replaces a file by one with the selected groups, and returns the copied bytes. Other columns than the named ones
      * cannot be read from it.
      */
     public long write(Path target, Predicate<String> columns) throws IOException {
+        if (!footer.isPlain()) {
+            MappedRows rows = new MappedRows(file, footer, columns);
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(target), BUFFER_BYTES)) {
+                rows.write(out, Long.MAX_VALUE);
+            }
+            return rows.bytesRead();
+        }
         for (RowGroup group : groups) {
             CalendarCheck.run(file, footer, group, columns);
         }
@@ -254,21 +295,7 @@ public final class ParquetExcerpt {
     }
 
     private byte[] tail() throws IOException {
-        ByteArrayOutputStream tail = new ByteArrayOutputStream();
-        try {
-            Util.writeFileMetaData(footer.metadata().setRow_groups(groups).setNum_rows(rows()), tail);
-        } catch (IOException e) {
-            throw new FormatException(
-                    "file " + file.fileName()
-                            + " uses a newer type of Parquet than this release knows: write it again"
-                            + " without that",
-                    e);
-        }
-        tail.write(ByteBuffer.allocate(Integer.BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(tail.size())
-                .array());
-        tail.write(ParquetFormat.MAGIC.getBytes(UTF_8));
-        return tail.toByteArray();
+        footer.metadata().setRow_groups(groups).setNum_rows(rows());
+        return footer.encode(file);
     }
 }

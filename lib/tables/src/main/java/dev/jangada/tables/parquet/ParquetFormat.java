@@ -7,9 +7,11 @@ import dev.jangada.tables.model.FileFormat;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TableMapping;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.parquet.format.KeyValue;
@@ -71,11 +73,17 @@ public final class ParquetFormat implements FileFormat {
 
     @Override
     public Shape.Struct describe(InputRange file) throws IOException {
-        return (Shape.Struct) Footer.read(file).root().shape();
+        Optional<TableMapping> mapping = TableMapping.of(file);
+        return mapping.isPresent()
+                ? mapping.get().shape()
+                : (Shape.Struct) Footer.read(file).root().shape();
     }
 
     /** Does the same as {@link #describe}, but a field is not optional if the footer counts no null in it. */
     public Shape describeValues(InputRange file) throws IOException {
+        if (TableMapping.of(file).isPresent()) {
+            return describe(file);
+        }
         Footer footer = Footer.read(file);
         return footer.root()
                 .shape(column -> column.isAlwaysNull()

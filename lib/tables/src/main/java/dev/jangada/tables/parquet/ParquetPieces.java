@@ -5,6 +5,9 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.formats.ByteArrayRange;
+import dev.jangada.tables.model.TableMapping;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.RowGroup;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stored bytes of Parquet files, for a library in another process that decodes them. Each record starts with
@@ -102,6 +106,66 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
     @Override
     public Reader<Utf8> open(InputRange file) throws IOException {
         Footer footer = Footer.read(file);
+        return footer.isPlain() ? stored(file, footer) : new Rewritten(file, footer);
+    }
+
+    private static byte[] tail(InputRange file, Footer footer) throws IOException {
+        if (TableMapping.of(file).isPresent()) {
+            return footer.encode(file); // It has the table's names.
+        }
+        byte[] tail = new byte[footer.length()];
+        file.read(file.fileLength() - tail.length, tail, 0, tail.length);
+        return tail;
+    }
+
+    /** Sends the rows of a file that the library cannot decode as several small files. */
+    private final class Rewritten implements Reader<Utf8> {
+        private static final int FILE_BYTES = 8 << 20;
+
+        private final InputRange file;
+        private final @Nullable MappedRows rows;
+        private Reader<Utf8> current;
+
+        Rewritten(InputRange file, Footer footer) throws IOException {
+            this.file = file;
+            this.rows = footers ? null : new MappedRows(file, footer, ParquetPieces.this::isRead);
+            this.current = of(MappedRows.empty(file));
+        }
+
+        private Reader<Utf8> of(byte[] content) throws IOException {
+            return open(new ByteArrayRange(file.fileName(), content, 0, content.length, false));
+        }
+
+        @Override
+        public boolean next() throws IOException {
+            while (!current.next()) {
+                if (rows == null || !rows.hasRows()) {
+                    return false;
+                }
+                ByteArrayOutputStream next = new ByteArrayOutputStream();
+                rows.write(next, FILE_BYTES);
+                current = of(next.toByteArray());
+            }
+            return true;
+        }
+
+        @Override
+        public Utf8 record() {
+            return current.record();
+        }
+
+        @Override
+        public long offset() {
+            return file.start();
+        }
+
+        @Override
+        public long bytesRead() {
+            return rows == null ? 0 : rows.bytesRead();
+        }
+    }
+
+    private Reader<Utf8> stored(InputRange file, Footer footer) throws IOException {
         long length = file.fileLength();
         List<RowGroup> groups = footers ? List.of() : footer.metadata().getRow_groups();
         Iterator<Piece> pieces = IntStream.range(0, groups.size())
@@ -116,9 +180,11 @@ public record ParquetPieces(Optional<List<String>> columns, boolean footers) imp
             @Override
             public boolean next() throws IOException {
                 if (record.length == 0) {
-                    record = new byte[1 + footer.length()];
-                    record[0] = 'F';
-                    file.read(length - footer.length(), record, 1, footer.length());
+                    byte[] tail = tail(file, footer);
+                    record = ByteBuffer.allocate(1 + tail.length)
+                            .put((byte) 'F')
+                            .put(tail)
+                            .array();
                     return true;
                 } else if (!pieces.hasNext()) {
                     return false;

@@ -7,12 +7,15 @@ import dev.jangada.tables.model.ColumnFilter;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TableMapping;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.RowGroup;
@@ -51,6 +54,9 @@ final class ParquetRowReader extends RowReader {
     private final @Nullable RecordBatch records;
     private final int capacity;
 
+    /** Tests a row of the batch. Null if the file has no deleted rows. */
+    private final @Nullable IntPredicate isDeleted;
+
     /**
      * The numbers of rows of the file before the batch, up to its end, before the cursors, and up to the group's end.
      */
@@ -66,7 +72,7 @@ final class ParquetRowReader extends RowReader {
     private long groupBytes;
     private long finishedBytes;
 
-    ParquetRowReader(Scan scan, Footer footer) throws FormatException {
+    ParquetRowReader(Scan scan, Footer footer) throws IOException {
         this.scan = scan;
         this.file = scan.range();
         this.footer = footer;
@@ -83,6 +89,9 @@ final class ParquetRowReader extends RowReader {
         this.capacity = Math.min(MAX_BATCH_ROWS, 1 + MAX_BATCH_VALUES / Math.max(1, cursors.size()));
         this.batch = new BatchColumns(scan, fields, capacity);
         this.records = batch.records();
+        Optional<TableMapping.Deletions> deletions = TableMapping.of(file).flatMap(TableMapping::deletions);
+        LongPredicate deleted = deletions.isEmpty() ? null : deletions.get().load();
+        this.isDeleted = deleted == null ? null : index -> deleted.test(batchStart + index);
     }
 
     @Override
@@ -168,8 +177,8 @@ final class ParquetRowReader extends RowReader {
             batchStart = row;
             batchEnd = row + size;
             takenRows = 0;
-            selectedRows = batch.select(size);
-            droppedRows += size - selectedRows;
+            selectedRows = batch.select(size, isDeleted, dropsBadRows);
+            droppedRows += batch.filtered();
         } while (selectedRows == 0);
         return true;
     }
@@ -205,7 +214,7 @@ final class ParquetRowReader extends RowReader {
     private boolean mayMatch(RowGroup group) {
         for (ColumnFilter filter : scan.options().filters()) {
             FieldAssembler field = fields[filter.field()];
-            if (field == null) {
+            if (field == null || field.cursors().isEmpty()) {
                 continue;
             }
             StoredColumn column = field.cursors().get(0).column();

@@ -11,11 +11,13 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnOrder;
+import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
@@ -60,6 +62,7 @@ public final class ParquetRowWriter implements RowWriter {
     private long offset;
     private long rows;
     private int groupRows;
+    private long groupBytes;
 
     public ParquetRowWriter(OutputStream out, Shape.Struct shape, BlockCodec codec, Map<String, String> entries)
             throws IOException {
@@ -71,6 +74,25 @@ public final class ParquetRowWriter implements RowWriter {
         elements.get(0).unsetRepetition_type();
         out.write(ParquetFormat.MAGIC.getBytes(ISO_8859_1));
         this.offset = ParquetFormat.MAGIC.length();
+    }
+
+    /** Sets the ids of all fields, depth first. The element of a list, and the key and value of a map, are fields. */
+    public void setFieldIds(List<Integer> ids) {
+        Iterator<Integer> next = ids.iterator();
+        elements.stream()
+                .skip(1)
+                .filter(element -> element.getRepetition_type() != FieldRepetitionType.REPEATED)
+                .forEach(element -> element.setField_id(next.next()));
+    }
+
+    /** Adds an entry to the metadata of the file. */
+    public void putEntry(String key, String value) {
+        entries.put(key, value);
+    }
+
+    /** Returns about how many bytes the file has so far. */
+    public long bytes() {
+        return offset + groupBytes;
     }
 
     @Override
@@ -118,6 +140,7 @@ public final class ParquetRowWriter implements RowWriter {
         for (ChunkWriter chunk : open) {
             bytes += chunk.endRow(codec);
         }
+        groupBytes = bytes;
         return bytes;
     }
 
@@ -137,6 +160,7 @@ public final class ParquetRowWriter implements RowWriter {
                 .setTotal_compressed_size(offset - start));
         rows += groupRows;
         groupRows = 0;
+        groupBytes = 0;
     }
 
     @Override

@@ -119,6 +119,19 @@ record StoredColumn(
         return decoder.equals(UnaryOperator.identity()) && !isAlwaysNull();
     }
 
+    /** Returns whether the decoder is certain to refuse no physical value. */
+    boolean decodesAll() {
+        Type type = element.getType();
+        boolean isTimestamp =
+                (element.isSetLogicalType() && element.getLogicalType().isSetTIMESTAMP())
+                        || String.valueOf(element.getConverted_type()).startsWith("TIMESTAMP_");
+        return isPlain()
+                || (shape.kind() == Primitive.DECIMAL
+                        && type != Type.BYTE_ARRAY
+                        && element.getType_length() <= 2 * Long.BYTES)
+                || (!mayBeJulian && (isTimestamp || (shape.kind() == Primitive.DATE && type == Type.INT32)));
+    }
+
     private static Meaning decimal(SchemaElement element, LogicalType logical) {
         int scale = logical.isSetDECIMAL() ? logical.getDECIMAL().getScale() : element.getScale();
         int precision = logical.isSetDECIMAL() ? logical.getDECIMAL().getPrecision() : element.getPrecision();

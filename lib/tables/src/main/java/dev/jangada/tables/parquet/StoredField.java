@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FieldRepetitionType;
@@ -17,24 +18,53 @@ import org.apache.parquet.format.SchemaElement;
  * A field of a Parquet schema, with the wrapper groups of lists and maps removed. The old forms of lists are resolved
  * by the "backward-compatibility rules" of the Parquet specification.
  *
- * @param name the name of the field
+ * @param element the element of the schema that names the field
  * @param kind the kind of field
  * @param isNullable whether the value may be null
  * @param definition the definition level from which the value is present; a list or map is not empty one level higher
  * @param repetition for a list or a map, the repetition level of its further entries
  * @param children the fields of a struct, the element of a list, or the key and the value of a map
  * @param leaves the columns at or below this field
+ * @param absence for a field that only the file's table has
  */
 record StoredField(
-        String name,
+        SchemaElement element,
         Kind kind,
         boolean isNullable,
         int definition,
         int repetition,
         List<StoredField> children,
-        List<StoredColumn> leaves) {
+        List<StoredColumn> leaves,
+        Optional<Absence> absence) {
 
     private static final int MAX_DEPTH = 100;
+
+    /** The shape of a field that a file lacks, and the value that it has in all rows, as a decoder would return it. */
+    record Absence(Shape shape, Optional<Object> value) {}
+
+    private StoredField(
+            SchemaElement element,
+            Kind kind,
+            boolean isNullable,
+            int definition,
+            int repetition,
+            List<StoredField> children,
+            List<StoredColumn> leaves) {
+        this(element, kind, isNullable, definition, repetition, children, leaves, Optional.empty());
+    }
+
+    static StoredField absent(String name, Absence absence) {
+        return new StoredField(
+                new SchemaElement(name), Kind.VALUE, true, 0, 0, List.of(), List.of(), Optional.of(absence));
+    }
+
+    String name() {
+        return element.getName();
+    }
+
+    StoredField withChildren(List<StoredField> others) {
+        return new StoredField(element, kind, isNullable, definition, repetition, others, leaves);
+    }
 
     enum Kind {
         VALUE,
@@ -116,7 +146,7 @@ record StoredField(
     private static StoredField field(Node node) {
         return node.is(FieldRepetitionType.REPEATED)
                 ? new StoredField(
-                        node.element().getName(),
+                        node.element(),
                         Kind.LIST,
                         false,
                         node.definition() - 1,
@@ -130,8 +160,7 @@ record StoredField(
     private static StoredField value(Node node, boolean isNullable) {
         SchemaElement element = node.element();
         if (node.children().isEmpty()) {
-            return new StoredField(
-                    element.getName(), Kind.VALUE, isNullable, node.definition(), 0, List.of(), node.leaves());
+            return new StoredField(element, Kind.VALUE, isNullable, node.definition(), 0, List.of(), node.leaves());
         }
         ConvertedType type = element.getConverted_type();
         boolean isList = type == ConvertedType.LIST
@@ -151,7 +180,7 @@ record StoredField(
                         || name.equals("array")
                         || name.equals(element.getName() + "_tuple"));
         return new StoredField(
-                element.getName(),
+                element,
                 isMap ? Kind.MAP : Kind.LIST,
                 isNullable,
                 node.definition(),
@@ -164,7 +193,7 @@ record StoredField(
 
     private static StoredField struct(Node node, boolean isNullable) {
         return new StoredField(
-                node.element().getName(),
+                node.element(),
                 Kind.STRUCT,
                 isNullable,
                 node.definition(),
@@ -180,11 +209,14 @@ record StoredField(
 
     /** Returns the same shape, but optional only where all columns at or below a field may have a null. */
     Shape shape(Predicate<StoredColumn> mayHaveNull) {
+        if (absence.isPresent()) {
+            return absence.get().shape();
+        }
         Shape content = switch (kind) {
             case VALUE -> leaves.get(0).shape();
             case STRUCT ->
                 Shape.Struct.ofArrays(children.stream()
-                        .map(child -> Shape.Field.of(child.name, child.shape(mayHaveNull)))
+                        .map(child -> Shape.Field.of(child.name(), child.shape(mayHaveNull)))
                         .toList());
             case LIST -> new Shape.ListOf(children.get(0).shape(mayHaveNull));
             case MAP ->

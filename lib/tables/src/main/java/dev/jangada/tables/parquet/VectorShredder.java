@@ -5,7 +5,9 @@ import dev.jangada.api.internal.codec.ColumnVectors;
 import dev.jangada.api.internal.codec.GeneratedCode;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.Shape;
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -32,6 +34,10 @@ final class VectorShredder {
     private final ColumnShredder root;
     private final ColumnVectors vectors;
     private final GeneratedCode splitter;
+
+    /** The component of each column. Those that name the directories of a table have none. */
+    private final int[] components;
+
     private final Object[] records = new Object[MAX_ROWS];
 
     /** The vectors that may hold strings. */
@@ -45,7 +51,13 @@ final class VectorShredder {
         this.root = root;
         this.vectors = new ColumnVectors(record, MAX_ROWS);
         this.splitter = vectors.splitter();
-        this.texts = IntStream.range(0, shape.fields().size())
+        List<String> names = Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
+        this.components = shape.fields().stream()
+                .mapToInt(field -> names.indexOf(field.component()))
+                .toArray();
+        this.texts = IntStream.range(0, names.size())
                 .filter(column -> vectors.type(column) == String.class || vectors.type(column) == Optional.class)
                 .mapToObj(vectors::objects)
                 .toArray(Object[][]::new);
@@ -55,7 +67,6 @@ final class VectorShredder {
     static @Nullable VectorShredder of(Shape.Struct shape, ColumnShredder root) {
         boolean fits = shape.constructor() instanceof Shape.Constructor known
                 && ColumnVectors.supports(known.record())
-                && known.record().getRecordComponents().length == shape.fields().size()
                 && shape.fields().stream()
                         .allMatch(field -> field.shape().content() instanceof Shape.Scalar scalar
                                 && !COPIED_AT_ONCE.contains(scalar.kind()));
@@ -95,22 +106,22 @@ final class VectorShredder {
 
     /** Copies the values that need no conversion, and returns the first row that the general path has to write. */
     private int copy(int column, int count, ChunkWriter out) {
-        Class<?> type = vectors.type(column);
+        Class<?> type = vectors.type(components[column]);
         if (!((Shape.Scalar) shape.fields().get(column).shape().content())
                 .form()
                 .isEmpty()) {
             return 0;
         } else if (type == String.class) {
-            return out.addStrings(vectors.objects(column), count);
+            return out.addStrings(vectors.objects(components[column]), count);
         } else if (type == double.class) {
-            long[] words = vectors.words(column);
+            long[] words = vectors.words(components[column]);
             for (int row = 0; row < count; row++) {
                 words[row] = Double.doubleToLongBits(Double.longBitsToDouble(words[row])); // Every NaN is the same.
             }
         } else if (!WORDS.contains(type)) {
             return 0;
         }
-        out.addWords(vectors.words(column), count);
+        out.addWords(vectors.words(components[column]), count);
         return count;
     }
 }

@@ -30,7 +30,19 @@ public record StaticUses(Set<Name> read, Set<Name> changed) {
 
     /** Finds the uses by a job. A lambda stands for all jobs that are lambdas of the same class. */
     public static StaticUses of(Class<?> job) {
-        ClassFiles classes = new OwnClasses(job.isHidden() ? job.getNestHost() : job).files();
+        ClassFiles classes = classesOf(job);
+        List<Site> code = code(job, classes);
+        return new StaticUses(
+                names(classes, code.stream().filter(site -> site.opcode() == Opcodes.GETSTATIC)),
+                names(classes, code.stream().flatMap(site -> Effects.changedBy(classes, site, true))));
+    }
+
+    static ClassFiles classesOf(Class<?> job) {
+        return new OwnClasses(job.isHidden() ? job.getNestHost() : job).files();
+    }
+
+    /** Returns the instructions that a job can run, apart from static initializers. */
+    static List<Site> code(Class<?> job, ClassFiles classes) {
         List<MethodInsnNode> roots = job.isHidden()
                 ? Effects.methodsAround(classes, job)
                         .filter(site -> site.opcode() == Opcodes.INVOKEDYNAMIC
@@ -38,12 +50,9 @@ public record StaticUses(Set<Name> read, Set<Name> changed) {
                         .flatMap(site -> site.callee().stream())
                         .toList()
                 : List.of(ReachableCode.root(job, "<init>()V"), ReachableCode.root(job, CodeChecks.DEFINE));
-        List<Site> code = ReachableCode.of(classes, Check.STATE, Phase.SETUP, roots).stream()
+        return ReachableCode.of(classes, Check.STATE, Phase.SETUP, roots).stream()
                 .filter(site -> !site.method().node().name.equals("<clinit>"))
                 .toList();
-        return new StaticUses(
-                names(classes, code.stream().filter(site -> site.opcode() == Opcodes.GETSTATIC)),
-                names(classes, code.stream().flatMap(site -> Effects.changedBy(classes, site, true))));
     }
 
     private static Set<Name> names(ClassFiles classes, Stream<Site> accesses) {

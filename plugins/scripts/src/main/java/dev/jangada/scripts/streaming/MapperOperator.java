@@ -6,6 +6,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandScope;
+import dev.jangada.pipe.CommandSeries;
 import dev.jangada.pipe.RunningCommand;
 import dev.jangada.scripts.json.JsonStrings;
 import java.util.Iterator;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MapperOperator implements Operator<Utf8, Utf8> {
     private final Command command;
+    private final CommandSeries series = new CommandSeries();
     private final Iterator<CommandScope.Input> inputs =
             CommandScope.current().inputs().iterator();
 
@@ -28,7 +30,7 @@ final class MapperOperator implements Operator<Utf8, Utf8> {
     private String file = "";
 
     MapperOperator(Command command) {
-        this.command = command;
+        this.command = HadoopVariables.forTask(command, true);
     }
 
     @Override
@@ -41,11 +43,11 @@ final class MapperOperator implements Operator<Utf8, Utf8> {
         String current = out.context().file();
         if (running == null || !current.equals(file)) {
             finish();
-            close();
+            closeCommand();
             file = current;
             CommandScope.Input input = nextInput();
-            running = RunningCommand.start(
-                    HadoopVariables.forInput(HadoopVariables.forTask(command, true), input),
+            running = series.start(
+                    HadoopVariables.forInput(command, input),
                     List.of(input),
                     printed -> out.emit(Lines.withoutCr(printed)));
         }
@@ -74,6 +76,12 @@ final class MapperOperator implements Operator<Utf8, Utf8> {
 
     @Override
     public void close() {
+        try (series) {
+            closeCommand();
+        }
+    }
+
+    private void closeCommand() {
         if (running != null) {
             running.close();
             running = null;

@@ -20,20 +20,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads a table in blocks of rows, column by column. A block has the number of its rows in eight bytes, and then the
- * {@linkplain ColumnBuffer#writeTo columns}.
+ * Reads a table in blocks of rows, column by column. A block starts like a {@linkplain ScriptInput notice} with the
+ * letter {@code B}. The number of its rows follows in eight bytes, then a part with the offset of each row in eight
+ * little-endian bytes, and then the {@linkplain ColumnBuffer#writeTo columns}. Each part follows its length.
  *
  * @param table the same table as rows, which decides how the files are selected and split
+ * @param content what the blocks hold
  */
-public record ColumnBlocks(JsonView table) implements ReadFormat<Utf8> {
-    private static final int MAX_ROWS = 1 << 14;
+public record ColumnBlocks(JsonView table, Content content) implements ReadFormat<Utf8> {
+    /** What a block holds besides the number of its rows. */
+    public enum Content {
+        /** The columns and the offsets, with which a failure names its row. */
+        ROWS,
+        /** The columns. The part for the offsets is empty. */
+        COLUMNS,
+        /** Nothing. The rows are still checked. */
+        COUNTS
+    }
 
-    /** A block ends after the row that reaches this size. */
-    private static final int MAX_BYTES = 1 << 20;
+    /** The first block of a range is small, because a limit may need no more. */
+    private static final int FIRST_ROWS = 1_000;
+
+    /** The first block ends after the row that reaches this size. */
+    private static final int FIRST_BYTES = 64 << 10;
+
+    /** Each block may be twice as large as the one before, up to this multiple of the first. */
+    private static final int MAX_SCALE = 16;
 
     @Override
     public String id() {
-        return "blocks of " + table.id();
+        return "blocks of " + content + " of " + table.id();
     }
 
     @Override
@@ -71,24 +87,32 @@ public record ColumnBlocks(JsonView table) implements ReadFormat<Utf8> {
         TableDescription description = TableSurvey.descriptionOf(table.options(), range);
         return new Blocks(
                 new DescribedRows(table.options(), description, range, DescribedRows.Selection.all(description)),
-                range);
+                range,
+                content);
     }
 
     /** A bad row is a record of its own, so the engine reports its position, and never skips good rows with it. */
     private static final class Blocks implements Reader<Utf8> {
         private final DescribedRows rows;
         private final InputRange range;
+        private final boolean hasOffsets;
         private final List<ColumnBuffer> columns = new ArrayList<>();
+        private final ByteSink offsets = new ByteSink(16);
+        private int scale = 1;
         private int count;
+        private long bytes;
         private long mergedRows;
         private boolean hasEnded;
         private boolean precedesBadRow;
 
-        Blocks(DescribedRows rows, InputRange range) {
+        Blocks(DescribedRows rows, InputRange range, Content content) throws IOException {
             this.rows = rows;
+            this.hasOffsets = content == Content.ROWS;
             this.range = range;
-            for (Shape.Field field : rows.shape().fields()) {
-                columns.add(new ColumnBuffer(field));
+            if (content != Content.COUNTS) {
+                for (Shape.Field field : rows.shape().fields()) {
+                    columns.add(new ColumnBuffer(field));
+                }
             }
         }
 
@@ -102,12 +126,20 @@ public record ColumnBlocks(JsonView table) implements ReadFormat<Utf8> {
             for (ColumnBuffer column : columns) {
                 column.clear();
             }
-            for (long bytes = 0; count < MAX_ROWS && bytes < MAX_BYTES; count++) {
+            offsets.clear();
+            for (bytes = 0; count < FIRST_ROWS * scale && bytes < (long) FIRST_BYTES * scale; count++) {
                 hasEnded = hasEnded || !rows.next();
                 if (hasEnded || rows.reader().isBad()) {
                     break;
                 }
+                if (hasOffsets) {
+                    offsets.writeLong(Long.reverseBytes(rows.offset()));
+                }
                 bytes = add(rows.record());
+            }
+            scale = Math.min(MAX_SCALE, 2 * scale);
+            for (ColumnBuffer column : columns) {
+                column.finish();
             }
             boolean isBad = !hasEnded && rows.reader().isBad();
             precedesBadRow = isBad && count > 0;
@@ -117,16 +149,16 @@ public record ColumnBlocks(JsonView table) implements ReadFormat<Utf8> {
 
         /** Returns the size of the block with the row. */
         private long add(Object[] row) throws IOException {
-            long bytes = 0;
+            long size = 0;
             for (int i = 0; i < columns.size(); i++) {
                 try {
-                    bytes += columns.get(i).add(count, row[i]);
+                    size += columns.get(i).add(count, row[i]);
                 } catch (FormatException e) {
                     Throwable problem = e.getCause() instanceof UnwritableValueException value ? value : e;
                     throw new FormatException("bad row in " + rows.place(range) + ": " + problem.getMessage(), e);
                 }
             }
-            return bytes;
+            return size;
         }
 
         @Override
@@ -134,8 +166,10 @@ public record ColumnBlocks(JsonView table) implements ReadFormat<Utf8> {
             if (count == 0) {
                 var unused = rows.record(); // It throws the problem of the row.
             }
-            ByteSink block = new ByteSink(1 << 10);
+            ByteSink block = new ByteSink(Math.toIntExact(offsets.length() + bytes + bytes / 8 + 64L * columns.size()));
+            block.writeAscii("\nB");
             block.writeLong(count);
+            ColumnBuffer.write(block, offsets.bytes(), offsets.length());
             columns.forEach(column -> column.writeTo(block, count));
             return Utf8.wrap(block.bytes(), 0, block.length());
         }

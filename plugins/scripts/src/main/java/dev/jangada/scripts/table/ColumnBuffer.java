@@ -19,6 +19,8 @@ import java.time.temporal.ChronoField;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the values of one column of a block. The common types have the memory layout of Apache Arrow, and any other
@@ -44,9 +46,13 @@ final class ColumnBuffer {
     private final ByteSink strings = new ByteSink(16);
     private final ByteArrayOutputStream json = new ByteArrayOutputStream(0);
 
-    ColumnBuffer(Shape.Field field) {
+    /** Only the layout JSON has one, because a table may have thousands of columns, and each has a buffer. */
+    private final @Nullable JsonGenerator typed;
+
+    ColumnBuffer(Shape.Field field) throws IOException {
         this.field = field;
         this.layout = layoutOf(field.shape().content());
+        this.typed = layout == Layout.JSON ? new JsonRowWriter.Typed(JsonFormat.FACTORY.createGenerator(json)) : null;
     }
 
     private static Layout layoutOf(Shape shape) {
@@ -101,7 +107,14 @@ final class ColumnBuffer {
             throw RowWriter.unwritable(
                     field.column(), String.valueOf(value), new IllegalArgumentException("is out of range", e));
         }
-        return numbers.length() + strings.length() + json.size();
+        return typed == null ? numbers.length() + strings.length() : json.size() + typed.getOutputBuffered();
+    }
+
+    /** Follows the last row of a block. */
+    void finish() throws IOException {
+        if (typed != null) {
+            typed.flush();
+        }
     }
 
     private static long micros(LocalDateTime time) {
@@ -114,12 +127,11 @@ final class ColumnBuffer {
     }
 
     private void writeJson(int row, Object stored) throws IOException {
+        JsonGenerator out = Objects.requireNonNull(typed);
         if (row > 0) {
-            json.write(',');
+            out.writeRaw(',');
         }
-        try (JsonGenerator out = JsonFormat.FACTORY.createGenerator(json)) {
-            JsonRowWriter.write(new JsonRowWriter.Typed(out), field.shape(), field.column(), stored);
-        }
+        JsonRowWriter.write(out, field.shape(), field.column(), stored);
     }
 
     private void writeLong(long value) {
@@ -151,7 +163,7 @@ final class ColumnBuffer {
         write(block, part, part.length);
     }
 
-    private static void write(ByteSink block, byte[] part, int length) {
+    static void write(ByteSink block, byte[] part, int length) {
         block.writeLong(length);
         block.write(part, 0, length);
     }

@@ -5,7 +5,7 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.rejects.Rejects;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -119,8 +119,8 @@ public final class Queries {
                         name, Objects.requireNonNull(query.optionsOf(table).get(name)));
             }
             format.rejectOutput()
-                    .ifPresent(output ->
-                            all.add(job.read((ReadFormat<RejectedRow>) output.source(), query.inputOf(table))));
+                    .ifPresent(
+                            output -> all.add((DataSet<RejectedRow>) Rejects.read(output, job, query.inputOf(table))));
         }
         return all.stream()
                 .reduce(DataSet::union)

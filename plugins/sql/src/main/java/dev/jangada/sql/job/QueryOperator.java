@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.staged.Size;
 import dev.jangada.api.staged.StagePlan;
 import dev.jangada.api.staged.StagePlanning;
@@ -27,11 +28,13 @@ import dev.jangada.sql.physical.Fragment;
 import dev.jangada.sql.physical.Sizing;
 import dev.jangada.sql.script.Macro;
 import dev.jangada.sql.table.PathColumns;
+import dev.jangada.sql.table.PrunedFiles;
 import dev.jangada.sql.table.Table;
 import dev.jangada.sql.table.TableAccess;
 import dev.jangada.sql.table.TablePlanner;
 import dev.jangada.sql.table.TableSplitting;
 import dev.jangada.tables.describe.TableOptions;
+import dev.jangada.tables.model.FilePruner;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -328,12 +331,17 @@ public record QueryOperator(Query query, Statement statement, ResultSink sink) i
         }
         BitSet excluded = new BitSet();
         for (TableAccess scan : fragment.branch().scans()) {
-            if (!scan.pathFilters().isEmpty()) {
+            // A converted table may have other types than its files.
+            boolean mayPrune = !scan.pathFilters().isEmpty()
+                    || (scan.table().kind() == Table.Kind.PARQUET
+                            && !scan.bounds().isEmpty());
+            List<ListedFile> files =
+                    mayPrune ? planning.files(query.inputOf(scan.table().name())) : List.of();
+            if (!scan.pathFilters().isEmpty() || files.stream().anyMatch(FilePruner::isOfExternalTable)) {
                 try (Duck duck = new Duck(planning, state.settings(), Duck.Mode.PLAN)) {
-                    excluded = PathColumns.excluded(
-                            duck,
-                            scan,
-                            planning.files(query.inputOf(scan.table().name())));
+                    excluded = scan.pathFilters().isEmpty()
+                            ? PrunedFiles.of(duck, scan, files)
+                            : PathColumns.excluded(duck, scan, files);
                 }
             }
         }

@@ -3,6 +3,7 @@ package dev.jangada.sql.plugin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.common.ExternalTable;
 import dev.jangada.common.plugin.JobCommand;
 import dev.jangada.sql.duck.SqlText;
 import dev.jangada.sql.result.FileResult;
@@ -67,6 +68,11 @@ public final class SqlCommand implements JobCommand {
             split = ",",
             description = "columns whose values become the directories of --output")
     private List<String> partitions = new ArrayList<>();
+
+    @Option(
+            names = "--replace-partitions",
+            description = "with --partition-by: replace only the partitions that get rows, and keep the others")
+    private boolean replacesPartitions;
 
     @Option(
             names = "--param",
@@ -169,7 +175,9 @@ public final class SqlCommand implements JobCommand {
     }
 
     private Map<String, String> resultOf(boolean prints, String output) {
-        if (prints ? format != null || !partitions.isEmpty() : maxRows != null) {
+        if (replacesPartitions && partitions.isEmpty() && !ExternalTable.isExternal(output)) {
+            throw new IllegalArgumentException("--replace-partitions needs --partition-by");
+        } else if (prints ? format != null || !partitions.isEmpty() : maxRows != null) {
             throw new IllegalArgumentException(
                     prints
                             ? "--format and --partition-by are for files: add --output DIR"
@@ -180,22 +188,30 @@ public final class SqlCommand implements JobCommand {
         String id = format != null
                 ? format.name().toLowerCase(Locale.ROOT)
                 : Copy.formatOf(output).orElse("parquet");
-        return partitions.isEmpty()
-                ? Map.of("format", id)
-                : Map.of("format", id, "partition-by", String.join(",", partitions));
+        Map<String, String> arguments = new TreeMap<>(Map.of("format", id));
+        if (!partitions.isEmpty()) {
+            arguments.put("partition-by", String.join(",", partitions));
+        }
+        if (replacesPartitions) {
+            arguments.put(SqlJob.REPLACED, "");
+        }
+        return arguments;
     }
 
     private Map<String, String> resultOf(Copy copy, String output) {
-        if (!output.isEmpty() || format != null || maxRows != null || !partitions.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "COPY describes the output: remove --output, --format, --partition-by and --max-rows");
+        if (!output.isEmpty() || format != null || maxRows != null || !partitions.isEmpty() || replacesPartitions) {
+            throw new IllegalArgumentException("COPY describes the output: remove --output, --format, --partition-by,"
+                    + " --replace-partitions and --max-rows");
         }
         Map<String, String> arguments = new TreeMap<>(Map.of("format", copy.format()));
         if (copy.isForSpreadsheet()) {
             arguments.put(SqlJob.WRITE + FileResult.SPREADSHEET, "true");
         }
-        if (!copy.partitions().isEmpty()) {
-            arguments.put("partition-by", String.join(",", copy.partitions()));
+        if (!copy.partitions().isEmpty() || ExternalTable.isExternal(copy.path())) {
+            if (!copy.partitions().isEmpty()) {
+                arguments.put("partition-by", String.join(",", copy.partitions()));
+            }
+            copy.replaced().ifPresent(named -> arguments.put(SqlJob.REPLACED, String.join("\n", named)));
             arguments.put(SqlJob.WRITE + "delimiter", String.valueOf(copy.separator()));
             return arguments;
         }

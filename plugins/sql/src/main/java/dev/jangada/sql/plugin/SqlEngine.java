@@ -71,6 +71,7 @@ public final class SqlEngine implements QueryEngine {
                                     checked(copy).path(),
                                     copy.format(),
                                     copy.partitions(),
+                                    copy.replaced(),
                                     copy.overwrites(),
                                     copy.codec(),
                                     copy.separator(),

@@ -7,7 +7,10 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.ExternalRows;
+import dev.jangada.planner.DataSetTypes;
 import dev.jangada.planner.graph.StatedCode;
+import dev.jangada.sql.job.Guesses;
 import dev.jangada.sql.job.Queries;
 import dev.jangada.sql.job.Query;
 import dev.jangada.sql.result.FileResult;
@@ -19,6 +22,7 @@ import dev.jangada.tables.Parquet;
 import dev.jangada.tables.RejectedRow;
 import dev.jangada.tables.Row;
 import dev.jangada.tables.TableOutput;
+import dev.jangada.tables.model.RowTarget;
 import dev.jangada.usercode.CallSite;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +42,9 @@ import java.util.stream.Stream;
 public final class SqlJob implements JobDefinition, StatedCode {
     /** The prefix of the arguments for DuckDB's writer. */
     static final String WRITE = "write:";
+
+    /** The argument that has the partitions to replace, one on each line. Without a line, it is those with rows. */
+    static final String REPLACED = WRITE + "replaced";
 
     /** The prefix of the arguments that continue a long query, in the order of their names. */
     private static final String MORE = "query:";
@@ -90,7 +97,8 @@ public final class SqlJob implements JobDefinition, StatedCode {
                 () -> CallSite.as("query", "", () -> {
                     if (arguments.contains("max-rows")) {
                         print(job, query, new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000)));
-                    } else if (arguments.contains("partition-by")) {
+                    } else if (arguments.contains("partition-by")
+                            || DataSetTypes.outputTable(job).isPresent()) {
                         writePartitions(job, query, arguments, writing);
                     } else {
                         FileResult files = new FileResult(arguments.string("format", "parquet"), writing);
@@ -128,7 +136,10 @@ public final class SqlJob implements JobDefinition, StatedCode {
                 .writeText();
     }
 
-    /** Our own writers divide the rows, so that each directory gets one file, and records the types of its keys. */
+    /**
+     * Our own writers divide the rows, so that each directory gets one file, and records the types of its keys. They
+     * also know what an external table needs.
+     */
     private static void writePartitions(JobBuilder job, Query query, Arguments arguments, Map<String, String> writing) {
         TableOutput output = switch (arguments.string("format", "parquet")) {
             case "csv" -> {
@@ -139,8 +150,19 @@ public final class SqlJob implements JobDefinition, StatedCode {
             case "json" -> Json.output();
             default -> Parquet.output();
         };
+        if (arguments.contains(REPLACED)) {
+            output = output.replacePartitions(arguments.string(REPLACED).lines().toArray(String[]::new));
+        }
         Parquet<Row> rows = Parquet.rows();
-        Queries.result(job, query, List.of(), new RecordResult(rows, false), rows.type())
-                .write(output.partitionedBy(arguments.string("partition-by").split(",", -1)));
+        String keys = arguments.string("partition-by", "");
+        List<String> partitions = keys.isEmpty() ? List.of() : List.of(keys.split(",", -1));
+        ExternalRows table = DataSetTypes.outputTable(job).orElse(ExternalRows.UNSEEN);
+        RecordResult result = new RecordResult(rows, false, Guesses.NONE, columns -> {
+            if (table instanceof RowTarget target) {
+                var unused = target.encoding(columns, partitions);
+            }
+        });
+        Queries.result(job, query, List.of(), result, rows.type())
+                .write(output.partitionedBy(partitions.toArray(String[]::new)));
     }
 }

@@ -2,7 +2,6 @@ package dev.jangada.sql.result;
 
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
@@ -12,12 +11,14 @@ import dev.jangada.sql.duck.SqlType;
 import dev.jangada.sql.duck.TypeKind;
 import dev.jangada.sql.job.Guesses;
 import dev.jangada.sql.job.ResultSink;
+import dev.jangada.tables.model.ChannelRange;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.parquet.ParquetFormat;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Emits the records that a format reads from a Parquet file with the rows of a task.
@@ -25,15 +26,19 @@ import java.util.List;
  * @param hasTags whether structs carry what Parquet cannot. An interval then has the field {@code __microseconds}, with
  *     30 days in a month, as in DuckDB's own clients. A text with several readings has {@code __doubt} and {@code
  *     text}, and one whose type no row has shown has {@code __untyped}
+ * @param check may refuse the columns of the result before any task runs
  */
-public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesses) implements ResultSink {
+public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesses, Consumer<Shape.Struct> check)
+        implements ResultSink {
+    private static final String NAME = "with the query's result";
+
     public RecordResult(ReadFormat<?> format, boolean hasTags) {
-        this(format, hasTags, Guesses.NONE);
+        this(format, hasTags, Guesses.NONE, columns -> {});
     }
 
     @Override
     public RecordResult knowing(Guesses known) {
-        return new RecordResult(format, hasTags, known);
+        return new RecordResult(format, hasTags, known, check);
     }
 
     @Override
@@ -43,8 +48,9 @@ public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesse
         Path file = duck.newFile();
         copy(duck, Column.noRows(columns), columns, file);
         try (FileChannel in = FileChannel.open(file);
-                ReadFormat.Reader<?> reader = format.open(new LocalFile(in, in.size()))) {
+                ReadFormat.Reader<?> reader = format.open(new ChannelRange(NAME, in))) {
             reader.next();
+            check.accept(ParquetFormat.INSTANCE.describe(new ChannelRange(NAME, in)));
         }
     }
 
@@ -53,7 +59,7 @@ public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesse
         Path file = duck.newFile();
         long rows = copy(duck, query, columns, file);
         try (FileChannel in = FileChannel.open(file);
-                ReadFormat.Reader<?> reader = format.open(new LocalFile(in, in.size()))) {
+                ReadFormat.Reader<?> reader = format.open(new ChannelRange(NAME, in))) {
             while (reader.next()) {
                 task.emit(reader.record());
             }
@@ -85,50 +91,5 @@ public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesse
                 "SELECT " + Column.select(columns, this::value) + " FROM (" + query + ")",
                 file,
                 "COMPRESSION uncompressed");
-    }
-
-    private static final class LocalFile implements InputRange {
-        private final FileChannel channel;
-        private final long fileLength;
-
-        LocalFile(FileChannel channel, long fileLength) {
-            this.channel = channel;
-            this.fileLength = fileLength;
-        }
-
-        @Override
-        public long fileLength() {
-            return fileLength;
-        }
-
-        @Override
-        public String fileName() {
-            return "with the query's result";
-        }
-
-        @Override
-        public long start() {
-            return 0;
-        }
-
-        @Override
-        public long end() {
-            return fileLength;
-        }
-
-        @Override
-        public long firstLineNumber() {
-            return 0;
-        }
-
-        @Override
-        public InputStream openStream(long position) throws IOException {
-            return Channels.newInputStream(channel.position(position));
-        }
-
-        @Override
-        public int read(long position, byte[] buffer, int offset, int length) throws IOException {
-            return openStream(position).readNBytes(buffer, offset, length);
-        }
     }
 }

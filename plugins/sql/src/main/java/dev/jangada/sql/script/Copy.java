@@ -1,5 +1,6 @@
 package dev.jangada.sql.script;
 
+import dev.jangada.common.ExternalTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  *
  * @param format csv, json or parquet
  * @param partitions the columns that become directories
+ * @param replaced the partitions to replace, or an empty list for those that get rows; absent for a whole output
  * @param codec the compression, or an empty string
  * @param overwrites whether an earlier output is replaced
  * @param isForSpreadsheet whether a person opens the CSV files, so that no field may be a formula
@@ -22,6 +24,7 @@ public record Copy(
         String path,
         String format,
         List<String> partitions,
+        Optional<List<String>> replaced,
         String codec,
         boolean overwrites,
         boolean isForSpreadsheet,
@@ -75,8 +78,9 @@ public record Copy(
                 ? statement.text(2, to - 1)
                 : (statement.is(2, "(") ? "SELECT " + statement.text(3, to - 1) + " " : "") + "FROM "
                         + statement.text(1);
-        String path = statement.content(to + 1);
         SortedMap<String, Tokens> given = options(statement, statement.skip(to + 2, "with"));
+        String path = path(statement.content(to + 1), given);
+        boolean isTable = ExternalTable.isExternal(path);
         String format = take(given, "format")
                 .map(each -> each.content(0))
                 .or(() -> formatOf(path))
@@ -85,18 +89,15 @@ public record Copy(
         String codec = take(given, "compression")
                 .map(each -> each.content(0).toLowerCase(Locale.ROOT))
                 .orElse(path.endsWith(".gz") ? "gzip" : path.endsWith(".zst") ? "zstd" : "");
-        List<String> partitions = take(given, "partition_by")
-                .map(each -> each.is(0, "(", "[") ? each.slice(1, each.size() - 1) : each)
-                .map(each ->
-                        each.split(",").stream().map(name -> name.content(0)).toList())
-                .orElse(List.of());
+        List<String> partitions =
+                take(given, "partition_by").map(Copy::elements).orElse(List.of());
+        Optional<List<String>> replaced =
+                replaced(given, isTable || !partitions.isEmpty(), statement.slice(to, statement.size()));
         // DuckDB replaces a single file without being asked.
         boolean overwrites = take(given, "overwrite")
                         .filter(value -> !value.is(0, "false", "0"))
                         .isPresent()
-                || (partitions.isEmpty() && !given.containsKey("per_thread_output"));
-        // With this option, DuckDB keeps the other partitions. A job cannot, so it must not replace the output.
-        given.remove("overwrite_or_ignore");
+                || (!isTable && partitions.isEmpty() && !given.containsKey("per_thread_output"));
         boolean isForSpreadsheet = take(given, "spreadsheet")
                 .filter(value -> !value.is(0, "false", "0"))
                 .isPresent();
@@ -108,7 +109,39 @@ public record Copy(
         if (!List.of("csv", "json", "parquet").contains(format)) {
             throw Script.refusal("COPY writes csv, json or parquet", statement.slice(to, statement.size()));
         }
-        return new Copy(query, path, format, partitions, codec, overwrites, isForSpreadsheet, options);
+        return new Copy(query, path, format, partitions, replaced, codec, overwrites, isForSpreadsheet, options);
+    }
+
+    /** An external table has the option APPEND in its location. */
+    private static String path(String named, Map<String, Tokens> given) {
+        boolean appends = ExternalTable.isExternal(named)
+                && take(given, "append")
+                        .filter(value -> !value.is(0, "false", "0"))
+                        .isPresent();
+        return appends ? ExternalTable.appending(named) : named;
+    }
+
+    private static List<String> elements(Tokens list) {
+        Tokens inner = list.is(0, "(", "[") ? list.slice(1, list.size() - 1) : list;
+        return inner.split(",").stream().map(name -> name.content(0)).toList();
+    }
+
+    private static Optional<List<String>> replaced(Map<String, Tokens> given, boolean hasPartitions, Tokens place) {
+        Optional<Tokens> value = take(given, "replace_partitions").filter(each -> !each.is(0, "false", "0"));
+        // DuckDB then writes over the files of the same names, unless a pattern gives each file a new one.
+        boolean writesOver = take(given, "overwrite_or_ignore")
+                        .filter(each -> !each.is(0, "false", "0"))
+                        .isPresent()
+                && !given.containsKey("filename_pattern")
+                && hasPartitions;
+        if (given.containsKey("append")) {
+            throw Script.refusal(
+                    "COPY cannot APPEND: use REPLACE_PARTITIONS, which adds partitions and keeps the others", place);
+        } else if (value.isPresent() && !hasPartitions) {
+            throw Script.refusal("REPLACE_PARTITIONS needs PARTITION_BY", place);
+        }
+        return value.map(each -> each.size() == 0 || each.is(0, "true", "1") ? List.<String>of() : elements(each))
+                .or(() -> writesOver ? Optional.of(List.of()) : Optional.empty());
     }
 
     private static SortedMap<String, String> writerOptions(

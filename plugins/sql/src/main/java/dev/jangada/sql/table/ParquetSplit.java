@@ -66,7 +66,7 @@ final class ParquetSplit implements SplitCopy {
         ParquetExcerpt excerpt = new ParquetExcerpt(range);
         List<Column> own = columnsBySchema.get(excerpt.schemaKey());
         if (own == null || !scan.bounds().isEmpty()) {
-            excerpt.write(file, column -> false);
+            excerpt.writeFooter(file);
         }
         if (own == null) {
             own = duck.describe("FROM " + Table.reader(List.of(file), ""));

@@ -20,6 +20,7 @@ import dev.jangada.tables.describe.TableOptions;
 import dev.jangada.tables.describe.TableSurvey;
 import dev.jangada.tables.describe.TextSample;
 import dev.jangada.tables.model.BlockCodec;
+import dev.jangada.tables.model.FilePruner;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.parquet.ParquetExcerpt;
 import dev.jangada.tables.parquet.ParquetFormat;
@@ -112,6 +113,10 @@ public final class TablePlanner {
                     .stream()
                     .map(column -> withZone(column, shapes.get(column.name())))
                     .toList();
+            // The files of an external table need not have its columns in its order.
+            stored = files.stream().allMatch(FilePruner::isOfExternalTable) && ofPaths.isEmpty()
+                    ? columnsOf(all)
+                    : stored;
         } else {
             stored = columnsOf(all);
             IntStream.range(0, all.size())
@@ -214,7 +219,7 @@ public final class TablePlanner {
             open(index, file -> {
                 ParquetExcerpt excerpt = new ParquetExcerpt(file);
                 footers.add(duck.newFile(file.fileName()));
-                excerpt.write(footers.get(footers.size() - 1), column -> false);
+                excerpt.writeFooter(footers.getLast());
                 sampled = sampled.plus(new Size(excerpt.rows(), file.fileLength()));
             });
         }

@@ -5,6 +5,7 @@ import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.TableFiles;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ForwardingStorage;
@@ -38,6 +39,15 @@ final class HadoopStorage extends ForwardingStorage {
                     + " workers share.");
         }
         return files.output(outputPath, job);
+    }
+
+    @Override
+    public TableFiles table(String directory) throws StorageException {
+        if (!isHdfs(directory)) {
+            throw StorageException.permanent(
+                    "Cannot change the table " + directory + ": choose one on a file system, in S3 or in HDFS.");
+        }
+        return files.table(directory);
     }
 
     @Override

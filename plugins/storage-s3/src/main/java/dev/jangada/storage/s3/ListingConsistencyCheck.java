@@ -1,12 +1,15 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.output.S3OutputLayout;
 import dev.jangada.storage.support.ManifestJson;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.storage.table.TablePaths;
+import dev.jangada.storage.table.Tables;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,13 +61,23 @@ final class ListingConsistencyCheck {
                 outputs.entrySet(),
                 ParallelRequests.DEFAULT_PARALLELISM,
                 output -> compare(
-                        output.getKey(), output.getValue(), claimed.contains(output.getKey()), keys, isIncluded))) {
+                        output.getKey(),
+                        output.getValue(),
+                        claimed.contains(output.getKey()),
+                        keys,
+                        key -> isIncluded.test(key) && !isInPartition(key, output.getKey(), outputs.keySet())))) {
             if (ofOne.isEmpty()) {
                 return Optional.empty();
             }
             surplus.addAll(ofOne.get());
         }
         return Optional.of(surplus);
+    }
+
+    /** A partition with a claim of its own takes the place of what a manifest above it lists there. */
+    private static boolean isInPartition(String key, String output, Set<String> outputs) {
+        return possibleOutputs(key).stream()
+                .anyMatch(directory -> directory.length() > output.length() && outputs.contains(directory));
     }
 
     /** Groups the listed parts by output. A part is directly in its output, or one directory below it. */
@@ -158,10 +171,13 @@ final class ListingConsistencyCheck {
             Optional<String> missing =
                     published.stream().filter(key -> !listed.contains(key)).min(String::compareTo);
             if (wasSettledAllTheTime && missing.isPresent()) {
+                String directory = PartNames.output(missing.get());
                 throw StorageException.permanent("The input " + displayAs + " lacks " + input.with(missing.get())
-                        + ", which a job wrote there: restore it, or delete "
-                        + input.with(output + S3OutputLayout.CLAIM)
-                        + " to read the remaining parts.");
+                        + ", which a job wrote there: "
+                        + (directory.length() > output.length() && TablePaths.isPartition(directory)
+                                ? Tables.remedyForLoss(input.with(directory).toString())
+                                : "restore it, or delete " + input.with(output + S3OutputLayout.CLAIM)
+                                        + " to read the remaining parts."));
             }
             return wasSettledAllTheTime ? Optional.of(Set.of()) : Optional.empty();
         }

@@ -7,16 +7,17 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.TableFiles;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3ReadableFile;
 import dev.jangada.storage.s3.output.S3OutputArea;
 import dev.jangada.storage.s3.output.S3OutputLayout;
 import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.storage.s3.output.S3Table;
 import dev.jangada.storage.support.GlobPattern;
 import dev.jangada.storage.support.ManifestJson;
 import java.nio.file.Path;
@@ -91,8 +92,9 @@ public final class S3Storage implements Storage {
     }
 
     @Override
-    public OutputVerification verify(String output) throws StorageException {
-        return S3Verification.of(objects, output);
+    public TableFiles table(String directory) throws StorageException {
+        S3Location location = S3Location.of(directory);
+        return new S3Table(objects, location.with(location.directory()));
     }
 
     @Override

@@ -168,7 +168,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 for (int retry = 0; retry < latest.getNextRetry() + MAX_FORGOTTEN_RETRIES; retry++) {
                     Optional<FindJobResponse> found = jobOf(at.state(), storedToken(caller, token, retry));
                     if (found.isPresent()) {
+                        String earlier = latest.getLastSuccess();
                         latest = found.get().toBuilder().setNextRetry(retry + 1);
+                        if (latest.getLastSuccess().isEmpty()) {
+                            latest.setLastSuccess(earlier);
+                        }
                     }
                 }
                 return latest.setHeader(at.header()).build();
@@ -254,7 +258,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                     Authorization.caller(),
                     request.getToken().isEmpty() ? UUID.randomUUID().toString() : checked(request.getToken()),
                     request.getRetry());
-            job.setFingerprint(JobRequests.fingerprint(request));
+            job.setFingerprint(JobRequests.fingerprint(request))
+                    .putLabels(JobRequests.RERUN_LABEL, job.getLabelsOrDefault(JobRequests.RERUN_LABEL, id.value()));
             return submit(
                             leader,
                             token,

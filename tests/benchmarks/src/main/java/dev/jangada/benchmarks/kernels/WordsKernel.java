@@ -69,7 +69,10 @@ public class WordsKernel {
         CounterTally tally = new CounterTally();
         KeyPartitioner partitioner = KeyPartitioner.of(plan.shuffleSpec().orElseThrow(), PARTITIONS, KeyRanges.NONE);
         try (AggregatingCollector collector = new AggregatingCollector(
-                plan.shuffleSpec().orElseThrow(), new PartitionBuffers(partitioner, MEMORY, directory, tally), tally)) {
+                plan.shuffleSpec().orElseThrow(),
+                new PartitionBuffers(partitioner, MEMORY, directory, tally),
+                tally,
+                false)) {
             for (Utf8 line : lines) {
                 for (Utf8 word : line.words()) {
                     collector.addLong(word.bytes(), word.offset(), word.length(), 1);

@@ -91,6 +91,21 @@ class TokensIT {
     }
 
     @Test
+    void staleResultIsComputedAgainOnRequestAndATokenFollowsARerun() throws IOException {
+        String run = "run wordcount @in --output @out --token TOKEN";
+        String first = jangada(0, run).job();
+        Files.writeString(directory.resolve("in"), "late\n");
+        assertThat(jangada(ExitCode.FAILED, run).err()).contains("--rerun-stale");
+
+        String byHand = jangada(0, "jobs rerun " + first + " --overwrite").job();
+        assertThat(jangada(0, run).job()).isEqualTo(byHand);
+
+        Files.writeString(directory.resolve("in"), "later\n");
+        assertThat(jangada(0, run + " --rerun-stale").job()).isNotIn(first, byHand);
+        assertThat(jangada(0, "cat @out").out()).contains("later");
+    }
+
+    @Test
     void heldJobIsResumedOrReplacedOnRequest() throws IOException {
         Files.writeString(directory.resolve("map.sh"), "cat && test -e " + directory + "/repaired\n");
         String run = "stream @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out"

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs jobs on data sets of the earlier layout, whose keys lie in other parts than their hashes say. */
+/** Runs jobs on stored tables, and on data sets whose keys lie in other parts than their hashes say. */
 @ExtendWith(SharedCluster.class)
 class StoredDataIT {
     private static final String JOIN = """
@@ -68,5 +70,21 @@ class StoredDataIT {
 
         jangada("run", "wordcount", directory.resolve("words"), "--output", "data:records", "--overwrite");
         assertThat(jangada("data", "get", "records")).containsExactlyInAnyOrder("a\t1", "b\t2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {StoredSamples.FORMAT_1, StoredSamples.EARLIER})
+    void jobReplacesOnePartitionOfAStoredTable(String commit) throws IOException {
+        Path samples = StoredSamples.unpack(commit, directory).resolve("Samples.java");
+        Files.writeString(samples, Files.readString(samples).replace("By(\"day\")", "By(\"day\").replacePartitions()"));
+        Path table = directory.resolve("outputs/parquet");
+        List<String> kept = jangada("cat", table.resolve("day=day1"));
+
+        Path input = Files.writeString(directory.resolve("one"), "2\n");
+        jangada("run", samples, input, "--arg", "kind=parquet", "--arg", "round=first", "--output", table);
+
+        assertThat(jangada("cat", table)).hasSize(kept.size() + 1);
+        assertThat(jangada("cat", table.resolve("day=day1"))).isEqualTo(kept);
+        jangada("output", "verify", table);
     }
 }

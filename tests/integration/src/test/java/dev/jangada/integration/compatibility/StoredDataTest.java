@@ -23,6 +23,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,13 +191,13 @@ class StoredDataTest {
         String output = StoredSamples.unpack(commit, directory)
                 .resolve("outputs/" + name)
                 .toString();
-        assertThat(storage.verify(output).damages()).isEmpty();
-        assertThat(storage.verify(output).records()).isEqualTo(records);
+        assertThat(new Tables(storage).verify(output).damages()).isEmpty();
+        assertThat(new Tables(storage).verify(output).records()).isEqualTo(records);
         assertThat(storage.list(output)).hasSize(parts);
 
         replace(output);
-        assertThat(storage.verify(output).damages()).isEmpty();
-        assertThat(storage.verify(output).records()).isZero();
+        assertThat(new Tables(storage).verify(output).damages()).isEmpty();
+        assertThat(new Tables(storage).verify(output).records()).isZero();
     }
 
     private void replace(String output) throws IOException {
@@ -225,7 +226,7 @@ class StoredDataTest {
         Path output = StoredSamples.unpack(FORMAT_1, directory).resolve("outputs/text");
         Path manifest = output.resolve(OutputArea.MANIFEST);
         Files.writeString(manifest, Files.readString(manifest).replace(from, to));
-        assertOfAnotherVersion(() -> storage.verify(output.toString()));
+        assertOfAnotherVersion(() -> new Tables(storage).verify(output.toString()));
         assertOfAnotherVersion(() -> storage.list(output.toString()));
         assertOfAnotherVersion(() -> replace(output.toString()));
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesIT {
     private static final Path GUIDES = CodeBlock.PROJECT.resolve("docs/guides");
 
-    /** Its example needs a cluster, and {@link SchedulersGuideIT} runs it. */
-    private static final String WITH_CLUSTER = "schedulers.md";
+    /** Their examples need a cluster or a database. {@link SchedulersGuideIT} and the suite jdbc run them. */
+    private static final List<String> WITH_SERVER = List.of("schedulers.md", "databases.md");
 
     @TempDir
     private Path directory;
@@ -29,7 +29,7 @@ class GuidesIT {
     static List<String> guides() throws IOException {
         try (Stream<Path> pages = Files.list(GUIDES)) {
             return pages.map(page -> page.getFileName().toString())
-                    .filter(name -> !name.equals(WITH_CLUSTER))
+                    .filter(name -> !WITH_SERVER.contains(name))
                     .sorted()
                     .toList();
         }

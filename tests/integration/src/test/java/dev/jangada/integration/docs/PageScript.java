@@ -17,24 +17,24 @@ import java.util.Map;
  * <p>The script starts in an empty directory with {@code jangada} on the search path. The commands of a JDK and Maven
  * fail, because a reader may not have them.
  */
-final class PageScript {
+public final class PageScript {
     private final StringBuilder script = new StringBuilder();
 
     /** Appends commands that are not on a page. */
-    PageScript add(String commands) {
+    public PageScript add(String commands) {
         script.append(commands).append('\n');
         return this;
     }
 
     /** Appends the blocks of a page, given by its path in the repository. */
-    PageScript follow(String page) {
+    public PageScript follow(String page) {
         return add(ExternalCommand.succeed(
                 CodeBlock.PROJECT.resolve("tests/page-script").toString(),
                 CodeBlock.PROJECT.resolve(page).toString()));
     }
 
     /** Runs the script below {@code directory}, and fails the test with the script's trace if a command fails. */
-    void run(Path directory, Map<String, String> environment) throws IOException, InterruptedException {
+    public void run(Path directory, Map<String, String> environment) throws IOException, InterruptedException {
         Path log = directory.resolve("script.log");
         var builder = new ProcessBuilder("bash", "-euxo", "pipefail", "-c", script.toString())
                 .directory(Files.createDirectory(directory.resolve("work")).toFile())

@@ -54,6 +54,13 @@ class TutorialsIT {
 
     @Test
     @LongForm
+    void nightlyTutorialPrintsTheOutputThatItShows() throws Exception {
+        Tool.PYTHON_NEWEST.require();
+        new PageScript().follow("docs/tutorials/nightly-table.md").run(directory, python());
+    }
+
+    @Test
+    @LongForm
     void corpusAndInferenceTutorialsPrintTheOutputThatTheyShow() throws Exception {
         Tool.PYTHON_NEWEST.require();
         new PageScript()

@@ -102,8 +102,8 @@ class SharingIT {
                                     urgent.times().started().orElseThrow())
                             .toMillis()
                     + " ms, and took " + urgent.duration().orElseThrow().toMillis() + " ms");
-            // The worker kills the executor of the preempted attempt, so all three tasks start again.
-            OperatorSession.soon().until(() -> files(starts) >= 6);
+            // The other two tasks start again only if they shared the executor that the worker kills.
+            OperatorSession.soon().until(() -> files(starts) > 3);
 
             Job report = IncidentJobs.pause(cluster, "report", 1, 0);
             assertThatThrownBy(() -> bob.submit(report.priority(Priority.URGENT)))
@@ -125,6 +125,8 @@ class SharingIT {
                             "whose user bob had 0",
                             "changed to HIGH");
             assertThat(OPERATOR.jangada("jobs", "list").out()).contains("PRIORITY", "urgent", "high");
+        } finally {
+            Files.writeString(gate, ""); // After a failure, the tasks would hold all slots during the next test.
         }
     }
 

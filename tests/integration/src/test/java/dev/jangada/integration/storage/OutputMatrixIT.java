@@ -14,6 +14,7 @@ import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.local.KilledRun;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -343,7 +344,7 @@ class OutputMatrixIT {
             } else {
                 softly.assertThat(Outputs.counts(output)).as("%s", this).isIn(allowed);
                 if (target != Target.FOREIGN && target != Target.NESTED) {
-                    softly.assertThat(Storages.forPath("/")
+                    softly.assertThat(new Tables(Storages.forPath("/"))
                                     .verify(output.toString())
                                     .damages())
                             .as("%s", this)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Gives tests access to the HDFS paths that the storage uses. */
 public final class HdfsPaths {
 
-    private static final PathResolver PATHS = resolver();
+    public static final PathResolver PATHS = resolver();
 
     private HdfsPaths() {}
 

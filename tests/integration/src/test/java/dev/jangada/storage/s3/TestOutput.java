@@ -11,6 +11,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.TestStore;
 import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.storage.table.Tables;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class TestOutput {
     /** Checks that the output is complete, and that of this job. */
     public void assertIs(Manifest job) throws IOException {
         assertThat(visibleNames()).hasSize(5).contains("_SUCCESS", "_claim", "_manifest");
-        assertThat(STORAGE.verify(path())).satisfies(verified -> {
+        assertThat(new Tables(STORAGE).verify(path())).satisfies(verified -> {
             assertThat(verified.damages()).isEmpty();
             assertThat(verified.job()).isEqualTo(job.owner().job());
         });

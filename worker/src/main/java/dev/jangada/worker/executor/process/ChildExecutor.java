@@ -1,12 +1,14 @@
 package dev.jangada.worker.executor.process;
 
 import dev.jangada.common.DaemonThreads;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.JobSecrets;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
@@ -19,6 +21,7 @@ import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -149,7 +152,12 @@ public final class ChildExecutor implements Executor {
 
     @Override
     public synchronized void describe(JobDescription job) {
-        own.describe(job.toBuilder().clearSecrets().build()); // Its threads serve all users.
+        // Its threads serve all users, so it gets only what a publisher needs.
+        Map<String, String> passwords = new HashMap<>(job.getSecrets().getValuesMap());
+        passwords.keySet().retainAll(JobRequests.passwords(job.getRequest()));
+        own.describe(job.toBuilder()
+                .setSecrets(JobSecrets.newBuilder().putAllValues(passwords))
+                .build());
         String owner = JobRuntime.owner(job);
         owners.put(job.getJob(), owner);
         JobExecutor known = jobs.get(owner);

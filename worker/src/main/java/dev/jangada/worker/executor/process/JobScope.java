@@ -1,11 +1,13 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.common.ExternalTable;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.CacheFiles;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.external.ExternalProvider;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.upload.UploadedFiles;
@@ -82,11 +84,14 @@ final class JobScope {
 
     /**
      * Returns whether a job is confined. A removal is not, because it runs no user code. Neither is a built-in job,
-     * unless grants restrict it: a link that appears after the check of its inputs must lead nowhere.
+     * unless grants restrict it: a link that appears after the check of its inputs must lead nowhere. Only the worker
+     * may ask the catalog of an external table.
      */
     static boolean confines(Sandbox sandbox, JobRequest request, boolean isRestricted) {
         return sandbox.isEnabled()
-                && (isRestricted || !JobLoader.isBuiltIn(request))
+                && (isRestricted
+                        || !JobLoader.isBuiltIn(request)
+                        || !JobRequests.externalTables(request).isEmpty())
                 && !request.getProgram().hasRemoval();
     }
 
@@ -102,7 +107,7 @@ final class JobScope {
                         + " or ask the operator to start the workers with --allow-write for a directory above it.");
             }
         }
-        String output = JobRequests.location(job.request().getOutput());
+        String output = job.output().partsDirectory();
         if (isLocal(output)) {
             Path real = LocalPaths.canonical(Storages.localPath(output));
             for (Path path : guarded(sandbox, job.context())) {
@@ -157,10 +162,9 @@ final class JobScope {
                         request.getInputsList().stream().map(JobRequests::location),
                         JobRequests.workerOptions(request).getSideInputsList().stream())
                 .toList();
-        Storage.Access granted = new JobOutput(request, JobRuntime.identity(step))
-                .area()
-                .attemptAccess()
-                .plus(sandbox.allowed());
+        JobOutput output = new JobOutput(request, JobRuntime.identity(step), name -> Optional.empty());
+        Storage.Access ofTables = ofExternalTables(inputs);
+        Storage.Access granted = output.attemptAccess().plus(sandbox.allowed()).plus(ofTables);
         Optional<String> results = JobCache.of(request)
                 .map(JobCache::directory)
                 .filter(directory -> prepareCache(directory, sandbox, context));
@@ -184,14 +188,30 @@ final class JobScope {
         for (Path directory : scope.table.widen(MAX_INPUT_MOUNTS)) {
             scope.checkInput("list, which has more than " + MAX_INPUT_MOUNTS + " separate paths,", directory);
         }
+        for (String directory : ofTables.reads()) {
+            if (isLocal(directory)) {
+                scope.checkVisible(directory, LocalPaths.canonical(Storages.localPath(directory)));
+            }
+        }
         scope.add(granted.reads(), Kind.READ);
         scope.add(granted.writes(), Kind.WRITE);
-        scope.add(List.of(JobRequests.location(request.getOutput())), Kind.DIRECTORY);
+        scope.add(List.of(output.partsDirectory()), Kind.DIRECTORY);
         scope.cache = PackedEnvironments.directory(Sandbox.real(context.directory()), request);
         if (scope.cache.isPresent()) {
             scope.table.add(Files.createDirectories(scope.cache.get()), Kind.WRITE);
         }
         return scope;
+    }
+
+    /** A grant on a table covers the directories in which its catalog says that it is. */
+    private static Storage.Access ofExternalTables(List<String> inputs) throws StorageException {
+        List<String> directories = new ArrayList<>();
+        for (String input : inputs) {
+            if (ExternalTable.isExternal(input)) {
+                directories.addAll(ExternalProvider.of(input).directoriesOf(input));
+            }
+        }
+        return new Storage.Access(directories, List.of(), List.of());
     }
 
     /**
@@ -252,6 +272,10 @@ final class JobScope {
         if (rights.isPresent()) {
             rights.get().checkTarget(input, real);
         }
+        checkVisible(input, real);
+    }
+
+    private void checkVisible(String input, Path real) throws StorageException {
         if (NO_INPUT.matcher(real.toString()).matches() || hidden.stream().anyMatch(real::startsWith)) {
             throw StorageException.permanent("The input " + input + " leads to " + real
                     + ", which the sandbox hides from jobs; choose another.");

@@ -264,10 +264,15 @@ public final class PlanAttempt {
     /** Lists the inputs before preparing the output, so that an invalid input leaves no files at the output path. */
     private JobInputs.Listing begin(JobGraph graph, Storage storage) throws IOException {
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), PlanCursor.START, storage);
-        JobInputs.Listing listing = inputs.list();
         if (job.description().hasStep()) {
-            return seen(inputs, listing);
+            return seen(inputs, inputs.list());
         }
+        JobInputs files = new JobInputs(inputs.patterns(), job.paths().storage()).outsideDatabases();
+        if (files.patterns().size() < inputs.patterns().size()) { // The rows of a database are kept with the output.
+            job.output().prepare(graph, files, files.list());
+            return seen(inputs, inputs.list());
+        }
+        JobInputs.Listing listing = inputs.list();
         job.output().prepare(graph, inputs, listing);
         // List the data sets again. If the job also writes one, it must not read a version older than its transaction's
         // base.

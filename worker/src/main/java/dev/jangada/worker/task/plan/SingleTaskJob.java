@@ -7,6 +7,7 @@ import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.GraphSource;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -18,7 +19,6 @@ import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobListing;
 import dev.jangada.worker.task.report.ResultMessages;
 import java.io.IOException;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,14 +59,14 @@ public final class SingleTaskJob {
     /**
      * Runs the job.
      *
-     * @param graphs builds a new job graph on each call
+     * @param graphs the source of the graphs of its tasks
      * @param listing the input files, which must not change during the run
      * @param number the attempt's number in the staging area
      * @param version the version of the map output table, which is empty
      * @param isTentative whether to give up and ask for ordinary steps if the data grows
      */
     public static AttemptOutcome run(
-            Supplier<JobGraph> graphs,
+            GraphSource graphs,
             JobInputs inputs,
             JobListing listing,
             TaskEnvironment environment,

@@ -60,6 +60,7 @@ public final class CheckAttempt {
         if (!job.request().getArtifactsList().equals(kept.getRequest().getArtifactsList())) {
             job.classes().checkHostIndependence();
         }
+        job.output().checkTables(graph);
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
             throw new UnsharedPathException(
                     job.output()

@@ -25,6 +25,9 @@ import software.amazon.awssdk.services.s3.model.MultipartUpload;
 /** Starts, completes and aborts multipart uploads. An upload becomes an object at most once. Thread-safe. */
 public final class S3Uploads {
 
+    /** Stands for the ETag that a completion expects, if it replaces whatever is there. */
+    private static final String ANY = "*";
+
     /** The number of tries for a completion that fails although no conflicting object exists. */
     private static final int TRIES = 5;
 
@@ -138,6 +141,18 @@ public final class S3Uploads {
         }
     }
 
+    /** Uploads the content, and does what {@link #replace(OpenUpload, String)} does. */
+    public void replace(OpenUpload upload, String mark, byte[] content) throws StorageException {
+        settle(
+                upload,
+                mark,
+                ANY,
+                () -> objects.client()
+                        .completeMultipartUpload(
+                                completion(upload, List.of(sendPart(upload, 1, content, content.length)))
+                                        .build()));
+    }
+
     private void completeParts(OpenUpload upload, List<String> etags, @Nullable String replaces) {
         objects.client()
                 .completeMultipartUpload(completion(upload, etags)
@@ -177,11 +192,11 @@ public final class S3Uploads {
                 if (there.equals(Optional.of(mark))) {
                     return;
                 }
-                if (there.isEmpty() && replaces != null) {
+                if (there.isEmpty() && replaces != null && !replaces.equals(ANY)) {
                     throw StorageException.permanent("Cannot replace " + upload.location()
                             + ": it was removed after this job began; run the job again.");
                 }
-                if (there.isPresent() && !head.get().eTag().equals(replaces)) {
+                if (there.isPresent() && !head.get().eTag().equals(replaces) && !ANY.equals(replaces)) {
                     throw StorageException.permanent("Cannot write " + upload.location() + ": "
                             + (there.get().isEmpty() ? "something else" : "the job " + there.get())
                             + " has written there since this job began; choose another output, or remove the object and"

@@ -28,8 +28,13 @@ public final class SessionPolicy {
     /**
      * The publisher trusts these objects. A job that wrote them could forge an owner, or have other objects deleted.
      */
-    private static final List<String> OF_THE_PUBLISHER =
-            List.of("*/_claim", "*/_manifest", "*/.jangada-*/job", "*/.jangada-*/replaced/*", "*/.jangada-after-*");
+    private static final List<String> OF_THE_PUBLISHER = List.of(
+            "*/_claim",
+            "*/_manifest",
+            "*/_changes/*",
+            "*/.jangada-*/job",
+            "*/.jangada-*/replaced/*",
+            "*/.jangada-after-*");
 
     private final String arn;
     private final boolean isBounded;

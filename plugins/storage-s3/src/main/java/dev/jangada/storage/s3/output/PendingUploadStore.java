@@ -95,14 +95,15 @@ final class PendingUploadStore {
      */
     record CommittedUpload(PartSummary file, OpenUpload upload) {}
 
-    /** Returns the suffix of the job's part names, which is empty unless the job replaces an output. */
+    /** Returns the suffix of the job's part names, which is empty unless the job replaces an output or partitions. */
     String suffix() throws StorageException {
-        return job().orElseThrow(layout::gone).replaces() == null ? "" : layout.suffix();
+        PendingUploads own = read(layout.jobRecord()).orElseThrow(layout::gone);
+        return own.uploads().isEmpty() || !own.replaces().isEmpty() ? layout.suffix() : "";
     }
 
-    /** Returns the job's own uploads, or empty if the job is not prepared or has ended. */
+    /** Returns the job's own uploads, or empty if the job is not prepared, has ended, or changes a table. */
     Optional<JobUploads> job() throws StorageException {
-        return read(layout.jobRecord()).map(JobUploads::of);
+        return read(layout.jobRecord()).filter(own -> !own.uploads().isEmpty()).map(JobUploads::of);
     }
 
     /**
@@ -114,7 +115,7 @@ final class PendingUploadStore {
     void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
         S3Uploads uploads = new S3Uploads(objects);
         uploads.abortAll(layout.storedPrefix());
-        ParallelRequests.each(attempts(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {
+        ParallelRequests.each(privateObjects(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {
             if (layout.isUploadRecord(pending) && !winners.contains(pending)) {
                 for (OpenUpload upload :
                         read(pending).map(PendingUploads::uploads).orElse(List.of())) {
@@ -134,7 +135,8 @@ final class PendingUploadStore {
         new S3Versions(objects).deleteLast(layout.jobRecord(), layout.privatePrefix());
     }
 
-    private List<S3Location> attempts() throws StorageException {
+    /** Lists the private objects, apart from the job's own record. */
+    List<S3Location> privateObjects() throws StorageException {
         List<S3Location> pendingUploads = new ArrayList<>();
         S3Location all = layout.privatePrefix();
         try {

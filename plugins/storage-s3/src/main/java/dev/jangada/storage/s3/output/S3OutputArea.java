@@ -85,7 +85,7 @@ public final class S3OutputArea implements OutputArea {
         }
     }
 
-    private void checkPlace() throws StorageException {
+    void checkPlace() throws StorageException {
         layout.output().checkWritable();
         int excess = layout.privatePrefix().key().getBytes(StandardCharsets.UTF_8).length
                 + LONGEST_PRIVATE_NAME
@@ -133,6 +133,10 @@ public final class S3OutputArea implements OutputArea {
         end(job);
         pendingUploads.discard(Set.of(), false);
         pendingUploads.endJob();
+        return unconditional(header, remedy);
+    }
+
+    StorageException unconditional(String header, String remedy) {
         return StorageException.permanent("Cannot write " + layout.displayAs()
                 + ": this store does not support conditional writes (it ignores " + header
                 + "), so two jobs could mix their outputs; " + remedy + ".");
@@ -159,14 +163,20 @@ public final class S3OutputArea implements OutputArea {
         }
     }
 
+    void checkIsNoObject() throws StorageException {
+        String key = layout.output().key();
+        if (objects.head(layout.output().with(key.substring(0, key.length() - 1)))
+                .isPresent()) {
+            throw StorageException.permanent("The output " + layout.displayAs()
+                    + " is an object, not a directory; remove it or choose another.");
+        }
+    }
+
     /** Returns whether an output exists at the path, and throws if it exists and may not be replaced. */
     private boolean checkVacant(boolean overwrite) throws StorageException {
         S3Location directory = layout.output();
         String key = directory.key();
-        if (objects.head(directory.with(key.substring(0, key.length() - 1))).isPresent()) {
-            throw StorageException.permanent("The output " + layout.displayAs()
-                    + " is an object, not a directory; remove it or choose another.");
-        }
+        checkIsNoObject();
         if (allowsOtherFiles) {
             new S3Repair(layout, objects, false).run();
             for (S3Location taken : List.of(layout.manifest(), layout.claim())) {

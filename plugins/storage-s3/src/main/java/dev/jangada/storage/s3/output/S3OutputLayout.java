@@ -121,6 +121,21 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return part(PRIVATE + job.tag() + TRUSTED + "plan");
     }
 
+    /** Returns the object that says what the job is to change in a table. It exists while the job may commit. */
+    S3Location intent() {
+        return part(PRIVATE + job.tag() + TRUSTED + "intent");
+    }
+
+    /** Returns the object that holds a plan to change a table. */
+    S3Location change(String id) {
+        return part(PRIVATE + job.tag() + TRUSTED + "change." + id);
+    }
+
+    /** Returns the list of all objects of the table that the job replaces, whose manifest has this ETag. */
+    S3Location oldTable(String etag) {
+        return output.with(oldManifest(etag).key() + ".table");
+    }
+
     /** Returns the record of an upload of {@code _SUCCESS} that a publisher has started. */
     S3Location successRecord(int number) {
         return part(successRecords() + number);

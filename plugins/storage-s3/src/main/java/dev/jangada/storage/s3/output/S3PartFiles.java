@@ -147,7 +147,9 @@ final class S3PartFiles {
             int crc = pendingUploads.commit(
                     whole.name(), attempt, ParallelRequests.each(written, AT_ONCE, file -> upload(file, suffix)));
             committed = true;
-            return new PartSummary(whole.name(), attempt, whole.records(), whole.bytes(), crc);
+            // The local output omits the file that stands for an empty table, if the same part has rows.
+            long bytes = written.stream().mapToLong(PartSummary::bytes).sum();
+            return new PartSummary(whole.name(), attempt, whole.records(), bytes, crc);
         } catch (IOException e) {
             throw onDisk(e);
         }

@@ -2,15 +2,22 @@ package dev.jangada.storage.s3.output;
 
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.TableFiles.StoredFile;
 import dev.jangada.storage.s3.client.OpenUpload;
 import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.client.S3Uploads;
+import dev.jangada.storage.support.JsonFile;
 import dev.jangada.storage.support.ManifestJson;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.storage.table.ChangeLog;
+import dev.jangada.storage.table.Inventory;
+import dev.jangada.storage.table.TablePaths;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,11 +27,17 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Validates and deletes the output that a job replaces. Deletes only objects that the old manifest lists. Thread-safe.
+ * Validates and deletes the output that a job replaces. Deletes only objects that old manifests list. Thread-safe.
  */
 final class S3ReplacedOutput {
+    private static final JsonFile<OldTable> TABLE =
+            new JsonFile<>(OldTable.class, JsonFile.Style.COMPACT, "delete the output, and run the job again");
+
     private final S3OutputLayout layout;
     private final S3Objects objects;
+
+    /** The objects of a table whose partitions have manifests of their own. */
+    private record OldTable(List<StoredFile> files) {}
 
     S3ReplacedOutput(S3OutputLayout layout, S3Objects objects) {
         this.layout = layout;
@@ -50,8 +63,10 @@ final class S3ReplacedOutput {
         byte[] bytes = objects.get(layout.manifest()).orElseThrow(this::unsettled);
         Manifest manifest = ManifestJson.decode(bytes, layout.manifest().toString());
         checkMayChange(manifest.owner());
-        checkNothingElse(manifest);
-        checkUnchanged(manifest);
+        List<StoredFile> ofTable = check(manifest);
+        if (!ofTable.isEmpty()) {
+            objects.putOnce(layout.oldTable(etag), TABLE.encode(new OldTable(ofTable)));
+        }
         objects.putOnce(layout.oldManifest(etag), bytes);
         OpenUpload successor = new S3Uploads(objects).begin(layout.successor(claim.eTag()), layout.mark());
         return new JobUploads.Replaced(claim.eTag(), etag, success, successor);
@@ -88,8 +103,39 @@ final class S3ReplacedOutput {
         Manifest manifest = copy(old)
                 .orElseThrow(() -> layout.failed(layout.oldManifest(old.manifest())
                         + " is lost; find out what removed it, and run the job again."));
-        checkNothingElse(manifest);
-        checkUnchanged(manifest);
+        if (!check(manifest).equals(ofTable(old))) {
+            throw layout.failed("another job has changed its partitions since this job began; run the job again.");
+        }
+    }
+
+    /** Checks the objects of the output. Returns them if some are in partitions with manifests of their own. */
+    private List<StoredFile> check(Manifest manifest) throws StorageException {
+        Optional<String> other = firstUnlisted(manifest);
+        if (other.isEmpty()) {
+            checkUnchanged(manifest);
+            return List.of();
+        } else if (!TablePaths.isPartition(PartNames.output(other.get()))) {
+            throw refused("it holds " + other.get() + ", which its manifest does not name");
+        }
+        Inventory all = Inventory.of(table());
+        if (all.problem().isPresent()) {
+            throw refused(all.problem().get());
+        }
+        return all.files().stream()
+                .filter(file -> !PartNames.isReserved(file.name()))
+                .toList();
+    }
+
+    private S3Table table() {
+        return new S3Table(objects, layout.output());
+    }
+
+    private List<StoredFile> ofTable(JobUploads.Replaced old) throws StorageException {
+        S3Location list = layout.oldTable(old.manifest());
+        Optional<byte[]> bytes = objects.get(list);
+        return bytes.isEmpty()
+                ? List.of()
+                : TABLE.decode(bytes.get(), list.toString()).files();
     }
 
     /** Returns whether the output has a manifest and all its parts. */
@@ -104,16 +150,17 @@ final class S3ReplacedOutput {
                         .allMatch(Optional::isPresent);
     }
 
-    private void checkNothingElse(Manifest manifest) throws StorageException {
+    private Optional<String> firstUnlisted(Manifest manifest) throws StorageException {
         Set<String> names = manifest.parts().stream().map(PartSummary::name).collect(Collectors.toSet());
         S3Location output = layout.output();
         try {
             for (S3Object object : objects.list(output, output.key())) {
                 String name = object.key().substring(output.key().length());
-                if (!layout.isAuxiliary(object) && !names.contains(name)) {
-                    throw refused("it holds " + name + ", which its manifest does not name");
+                if (!layout.isAuxiliary(object) && !names.contains(name) && !ChangeLog.holds(name)) {
+                    return Optional.of(name);
                 }
             }
+            return Optional.empty();
         } catch (SdkException e) {
             throw S3Errors.failure("Cannot list the output " + layout.displayAs(), output, e);
         }
@@ -151,6 +198,17 @@ final class S3ReplacedOutput {
         if (manifest == null) {
             return;
         }
+        List<StoredFile> files = new ArrayList<>(ofTable(old));
+        int listed = files.size();
+        table().visit(ChangeLog.DIRECTORY, any -> false, file -> !ChangeLog.holds(file.name()) || files.add(file));
+        // No job changes the table while this one has not ended, so until then the log is that of the old table.
+        if (files.size() > listed && objects.head(layout.jobRecord()).isEmpty()) {
+            return;
+        }
+        ParallelRequests.each(files, ParallelRequests.DEFAULT_PARALLELISM, file -> {
+            objects.deleteVersion(layout.part(file.name()), file.version());
+            return file;
+        });
         ParallelRequests.each(manifest.parts(), ParallelRequests.DEFAULT_PARALLELISM, part -> {
             objects.delete(layout.part(part.name()), mark -> isOf(manifest, mark));
             observer.after(S3PublishStep.OLD_PART_DELETED);

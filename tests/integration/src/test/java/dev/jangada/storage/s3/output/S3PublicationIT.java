@@ -16,6 +16,7 @@ import dev.jangada.storage.s3.DroppedResponses;
 import dev.jangada.storage.s3.S3Storage;
 import dev.jangada.storage.s3.client.TestStore;
 import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.table.Tables;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -403,11 +404,12 @@ class S3PublicationIT {
             summary = writer.commit(1);
         }
         area.publish(new Manifest(JOB, "large", List.of(summary)));
-        assertThat(new S3Storage(CLIENT).verify(TestStore.path(out)).damages()).isEmpty();
+        assertThat(new Tables(new S3Storage(CLIENT)).verify(TestStore.path(out)).damages())
+                .isEmpty();
 
         TestStore.put(CLIENT, out + name(0), "damaged");
         TestStore.put(CLIENT, out + name(1), "more");
-        assertThat(new S3Storage(CLIENT).verify(TestStore.path(out)).damages())
+        assertThat(new Tables(new S3Storage(CLIENT)).verify(TestStore.path(out)).damages())
                 .satisfiesExactly(
                         damage -> assertThat(damage).contains(name(0), "has 7 bytes"),
                         damage -> assertThat(damage).contains(name(1), "not in the manifest"));
@@ -440,8 +442,10 @@ class S3PublicationIT {
                         "part-r-00000",
                         "part-r-00001");
         assertThat(TestStore.get(CLIENT, out + "BR/part-r-00001")).isEqualTo("x\nx\n");
-        assertThat(new S3Storage(CLIENT).verify(TestStore.path(out)).damages()).isEmpty();
-        assertThat(new S3Storage(CLIENT).verify(TestStore.path(out)).records()).isEqualTo(8);
+        assertThat(new Tables(new S3Storage(CLIENT)).verify(TestStore.path(out)).damages())
+                .isEmpty();
+        assertThat(new Tables(new S3Storage(CLIENT)).verify(TestStore.path(out)).records())
+                .isEqualTo(8);
         assertThat(new S3Storage(CLIENT).list(TestStore.path(out + "BR"))).hasSize(2);
     }
 
