@@ -45,6 +45,8 @@
     <module>plugins/storage-hadoop</module>
     <module>plugins/hadoop</module>
     <module>lib/tables</module>
+    <module>plugins/iceberg</module>
+    <module>plugins/jdbc</module>
     <module>plugins/scripts</module>
     <module>plugins/exec</module>
     <module>raft-master</module>
@@ -93,6 +95,7 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
     <grpc.version>1.86.0</grpc.version>
+    <iceberg.version>1.12.0</iceberg.version>
     <jackson.version>2.23.1</jackson.version>
     <jetty.version>12.1.16</jetty.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -349,6 +352,16 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-iceberg</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -825,6 +838,59 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>42.7.15</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-core</artifactId>
+        <version>${iceberg.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.airlift</groupId>
+            <artifactId>aircompressor</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-core</artifactId>
+        <version>${iceberg.version}</version>
+        <classifier>tests</classifier>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.ee11</groupId>
+        <artifactId>jetty-ee11-servlet</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>3.54.1.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>3.55.1</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>2.0.3</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

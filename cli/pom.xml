@@ -97,6 +97,16 @@
       <artifactId>jangada-storage-hadoop</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-iceberg</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- The full driver would unpack its native library in every process. This one loads it from its own directory. -->
     <dependency>
       <groupId>dev.jangada</groupId>

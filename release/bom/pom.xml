@@ -58,6 +58,16 @@
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
+        <artifactId>jangada-iceberg</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
         <artifactId>jangada-storage-s3</artifactId>
         <version>${project.version}</version>
       </dependency>

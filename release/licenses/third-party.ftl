@@ -39,6 +39,7 @@
   "org.jsoup": ["2009-2026 Jonathan Hedley"],
   "org.locationtech.jts": ["2007 Eclipse Foundation, Inc. and its licensors"],
   "org.ow2.asm": ["2000-2011 INRIA, France Telecom"],
+  "org.postgresql": ["1997 PostgreSQL Global Development Group", "2017 OnGres, Inc., for SCRAM and Stringprep (BSD-2-Clause)"],
   "org.slf4j": ["2004-2023 QOS.ch"],
   "org.webjars.npm:d3-hierarchy": ["2010-2021 Mike Bostock"],
   "org.webjars.npm:uplot": ["2022 Leon Sorokin"],

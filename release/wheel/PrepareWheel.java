@@ -26,11 +26,13 @@ import java.util.zip.ZipOutputStream;
  */
 final class PrepareWheel {
     /**
-     * Native libraries that are never loaded. They are for operating systems that Jangada does not support, for 32-bit
-     * x86, which has no Java 25, or for OpenSSL, in place of which the masters use the TLS of the JDK.
+     * Files that are never loaded. The native libraries are for operating systems that Jangada does not support, for
+     * processors that have no OpenJDK 25 with 64 bits, or for OpenSSL, in place of which the masters use the TLS of the
+     * JDK. The images belong to the documentation of the layout of graphs.
      */
-    private static final Pattern UNUSED_LIBRARY = Pattern.compile(
-            "(?i)(.*/)?((aix|android-\\w+|freebsd|sunos|i386|x86)/.*|\\w*tcnative\\w*)\\.(so|dll|jnilib)");
+    private static final Pattern UNUSED_LIBRARY = Pattern.compile("(?i)images/.*|(.*/)?("
+            + "(aix|android-\\w+|freebsd|sunos|i386|x86|arm|armv[67]|loongarch64|mips64|ppc|ppc64|s390)/.*"
+            + "|\\w*tcnative\\w*)\\.(a|so|dll|jnilib)");
 
     /** The suffixes of the checksum files beside a jar in a Maven repository, with their algorithms. */
     private static final Map<String, String> CHECKSUMS = Map.of(".md5", "MD5", ".sha1", "SHA-1");

@@ -22,6 +22,12 @@
   </properties>
 
   <dependencies>
+    <!-- For queries in the JVM of the tests. It must precede the command's driver, which has no native library. -->
+    <dependency>
+      <groupId>org.duckdb</groupId>
+      <artifactId>duckdb_jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-chaos</artifactId>
@@ -68,6 +74,39 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-iceberg</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- A REST catalog: Iceberg's servlet, in front of its JDBC catalog. -->
+    <dependency>
+      <groupId>org.apache.iceberg</groupId>
+      <artifactId>iceberg-core</artifactId>
+      <classifier>tests</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee11</groupId>
+      <artifactId>jetty-ee11-servlet</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Iceberg needs it only to write deletion vectors. -->
+    <dependency>
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -42,6 +42,8 @@ final class ArchitectureRules {
             storage:    api common
             data:       api common storage
             engine:     api common formats usercode planner data storage
+            iceberg:    api common engine storage tables
+            jdbc:       api common storage tables
             master:     api common core protocol security storage
             console:    api common core master protocol security
             worker:     api common formats pipe usercode planner data engine protocol security storage
@@ -51,7 +53,7 @@ final class ArchitectureRules {
             cli:        api common formats pipe usercode planner client console data embedded engine exec hadoop master protocol scripts security storage tables worker
             simulator:  api common core master protocol worker
             examples:   api common tables
-            chaos:      api common cli client core engine examples master protocol security simulator storage worker
+            chaos:      api common cli client core engine examples master protocol security simulator storage tables worker
             benchmarks: api common formats usercode planner chaos cli client core data engine examples master protocol security storage tables worker
             """;
 

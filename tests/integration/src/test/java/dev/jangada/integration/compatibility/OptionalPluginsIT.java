@@ -19,8 +19,8 @@ class OptionalPluginsIT {
     @Test
     void commandRunsAJobWithoutThemAndRefusesWhatNeedsThem(@TempDir Path directory) throws IOException {
         Path home = Installations.ofThisBuild(directory.resolve("home"));
-        try (DirectoryStream<Path> jars =
-                Files.newDirectoryStream(home.resolve("lib"), "jangada-{sql,storage-s3,storage-hadoop}-*.jar")) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(
+                home.resolve("lib"), "jangada-{sql,storage-s3,storage-hadoop,iceberg,jdbc}-*.jar")) {
             for (Path jar : jars) {
                 Files.delete(jar);
             }
