@@ -58,6 +58,7 @@ nav:
       - tutorials/python-corpus.md
       - tutorials/python-inference.md
       - tutorials/growing-directory.md
+      - tutorials/nightly-table.md
       - tutorials/csv-to-parquet.md
       - tutorials/sql.md
       - tutorials/joins-and-iteration.md
@@ -78,9 +79,11 @@ nav:
           - guides/node.md
       - Read and write data:
           - guides/tables.md
+          - guides/partitions.md
           - guides/s3.md
           - guides/hdfs.md
           - guides/data-sets.md
+          - guides/iceberg.md
           - guides/databases.md
           - guides/secrets.md
       - Keep finished work:
@@ -134,6 +137,7 @@ nav:
   - Reference:
       - reference/operators.md
       - reference/python.md
+      - reference/java-and-python.md
       - reference/types.md
       - reference/table-options.md
       - reference/table-values.md
@@ -169,6 +173,7 @@ nav:
       - internals/worker.md
       - internals/hadoop.md
       - internals/sql.md
+      - internals/external-tables.md
       - internals/planner.md
       - internals/engine.md
       - internals/security.md
@@ -183,6 +188,7 @@ nav:
           - internals/formats/stored-outputs.md
           - internals/formats/output.md
           - internals/formats/output-s3.md
+          - internals/formats/table.md
           - internals/formats/data-set.md
           - internals/formats/cache.md
           - internals/formats/scripts.md
