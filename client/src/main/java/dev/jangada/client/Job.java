@@ -361,7 +361,8 @@ public interface Job {
     /**
      * Makes a repeated {@link #token(String) token} run the job again if the earlier one has ended and no longer
      * answers the submission: its inputs have changed, its output is gone or replaced, or it is a different job. The
-     * new job may replace the output of the earlier one.
+     * new job may replace the output of the earlier one. It is refused if it would add to that output, because it
+     * appends or reads rows that it replaces.
      *
      * @return the modified copy
      */

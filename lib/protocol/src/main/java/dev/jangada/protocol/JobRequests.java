@@ -98,7 +98,8 @@ public final class JobRequests {
                 .toList();
     }
 
-    private static String asDirectory(String path) {
+    /** Returns one spelling of a path, which ends with a slash. */
+    public static String asDirectory(String path) {
         return path.replaceFirst("^s3a:", "s3:").replaceFirst("/*$", "/");
     }
 

@@ -531,7 +531,7 @@ public final class MasterClient implements AutoCloseable {
             throw new InvalidJobException(
                     InvalidJobException.Fault.REQUEST,
                     (locations.isEmpty()
-                                    ? "this cluster has no warehouse for named data sets"
+                                    ? "this cluster has no warehouse for named data sets and for loads of a database"
                                     : "the masters have different warehouses, " + String.join(" and ", locations))
                             + ": specify a location that all workers can reach with --warehouse or "
                             + Warehouse.VARIABLE

@@ -79,13 +79,29 @@ final class EarlierResult {
         return checking(() -> haveSharedInputsChanged() || (uploadsInputs && haveUploadsChanged()));
     }
 
-    /** Lets a new job replace the output, if that is still this job's. */
+    /**
+     * Lets a new job replace the output, if that is still this job's.
+     *
+     * @throws RefusedException if the new job would count the rows of this one a second time
+     */
     void allowReplacing(JobRequest.Builder next) {
         OutputTarget output = next.getOutput();
-        if (!JobRequests.location(output).equals(JobRequests.location(job.getOutput()))
+        if (checking(this::lossOfOutput).isPresent()) {
+            return;
+        }
+        Optional<String> accumulation = Accumulation.of(next, job.getOutput());
+        if (accumulation.isPresent()) {
+            throw new RefusedException(
+                    RefusedException.Reason.TOKEN_CONFLICT,
+                    job.getId() + " has this token and has succeeded. Its result is stale, but the job "
+                            + accumulation.get() + ", so a second run could add the same rows to "
+                            + JobRequests.describe(output) + " again. Let it replace its partitions or rows from"
+                            + " other inputs. To run it again as it is, use a new token; to accept the earlier run,"
+                            + " give --accept-stale in place of --rerun-stale",
+                    null);
+        } else if (!JobRequests.location(output).equals(JobRequests.location(job.getOutput()))
                 || !JobRequests.tables(job.getOutput()).isEmpty()
-                || ExternalTable.isExternal(JobRequests.location(output))
-                || checking(this::lossOfOutput).isPresent()) {
+                || ExternalTable.isExternal(JobRequests.location(output))) {
             return;
         } else if (output.hasFiles()) {
             next.getOutputBuilder().getFilesBuilder().setOverwrite(true);

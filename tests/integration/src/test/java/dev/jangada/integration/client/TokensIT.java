@@ -106,6 +106,16 @@ class TokensIT {
     }
 
     @Test
+    void staleAppendIsNotRepeated() throws IOException {
+        String run = "run wordcount @in --output data:counts --append --token TOKEN --rerun-stale";
+        jangada(0, run);
+        Files.writeString(directory.resolve("in"), "a\tb\nlate\n");
+
+        assertThat(jangada(ExitCode.FAILED, run).err()).contains("the job appends", "use a new token");
+        assertThat(jangada(0, "data get counts").out().lines()).hasSize(2);
+    }
+
+    @Test
     void heldJobIsResumedOrReplacedOnRequest() throws IOException {
         Files.writeString(directory.resolve("map.sh"), "cat && test -e " + directory + "/repaired\n");
         String run = "stream @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out"
