@@ -144,7 +144,9 @@ final class Block {
             throws IOException {
         if (value.isPlainColumn() && columns.readBy(limit).isEmpty()) {
             Column column = columns.readBy(value).get(0);
-            if (EXACT_STATISTICS.contains(column.type().kind())) {
+            boolean isPlainText =
+                    column.type().equals(SqlType.VARCHAR) && !Columns.hasCollation(limit, List.of(column));
+            if (isPlainText || EXACT_STATISTICS.contains(column.type().kind())) {
                 bounds.add(new TableAccess.Bound(
                         column, isLower, columns.print(limit).sql()));
             }

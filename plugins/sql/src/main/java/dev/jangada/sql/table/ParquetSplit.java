@@ -65,7 +65,7 @@ final class ParquetSplit implements SplitCopy {
         Path file = duck.newFile(range.fileName());
         ParquetExcerpt excerpt = new ParquetExcerpt(range);
         List<Column> own = columnsBySchema.get(excerpt.schemaKey());
-        if (own == null || !scan.bounds().isEmpty()) {
+        if (own == null || !scan.boundsOfRowGroups().isEmpty()) {
             excerpt.writeFooter(file);
         }
         if (own == null) {
@@ -107,7 +107,7 @@ final class ParquetSplit implements SplitCopy {
 
     /** Returns the row groups whose statistics show that they have no wanted row. */
     private Set<Integer> excludedGroups(Path footer, List<Column> own) throws IOException {
-        List<String> tests = scan.bounds().stream()
+        List<String> tests = scan.boundsOfRowGroups().stream()
                 .filter(bound -> own.contains(bound.column()))
                 .map(bound -> "path_in_schema = %s AND TRY_CAST(stats_%s_value AS %s) %s %s"
                         .formatted(

@@ -1,6 +1,7 @@
 package dev.jangada.sql.table;
 
 import dev.jangada.sql.duck.Column;
+import dev.jangada.sql.duck.SqlType;
 import java.util.List;
 import java.util.Map;
 
@@ -25,4 +26,11 @@ public record TableAccess(
 
     /** Says that wanted values are at least, or at most, a constant. */
     public record Bound(Column column, boolean lower, String constant) {}
+
+    /** Returns the bounds that apply to row groups. Old writers of Parquet order text by signed bytes. */
+    List<Bound> boundsOfRowGroups() {
+        return bounds.stream()
+                .filter(bound -> !bound.column().type().equals(SqlType.VARCHAR))
+                .toList();
+    }
 }

@@ -281,6 +281,20 @@ class IcebergReadIT {
     }
 
     @Test
+    void queryOnTextReadsOnlyItsPartition() throws IOException {
+        write("texts", "FROM (VALUES ('05'), ('5'), ('é')) t(code)", "partition-by", "code");
+
+        assertThat(jobs.query("SELECT count(*) AS n FROM t WHERE code = 'É' COLLATE nocase", at("texts")))
+                .containsExactly("{'n':1}");
+        long bytes = files(catalogs.load("texts")).getFirst().fileSizeInBytes();
+        Job query = EmbeddedJobs.sql("FROM t WHERE code = '5'", at("texts")).splitSize(bytes);
+        assertThat(jobs.run(query.output(jobs.newOutput())).stages())
+                .extracting(StageProgress::tasks)
+                .doesNotContain(2, 3)
+                .contains(1);
+    }
+
+    @Test
     void queryReadsOnlyTheFilesThatItsBoundsAllow() throws IOException {
         for (int id = 1; id <= 3; id++) {
             write("bounded", "SELECT " + id + " AS id");
