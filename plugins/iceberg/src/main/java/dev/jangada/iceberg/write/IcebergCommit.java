@@ -36,17 +36,20 @@ final class IcebergCommit {
     private final ExternalTarget.Request request;
     private final Pin pin;
     private final List<WrittenFile> files;
-    private final HistoryCheck check;
 
     IcebergCommit(ExternalTarget.Request request, Pin pin, List<WrittenFile> files) {
         this.request = request;
         this.pin = pin;
         this.files = files;
-        this.check = new HistoryCheck(request.job().tag(), pin.snapshot());
     }
 
-    static boolean has(Table table, HistoryCheck check) {
-        return StreamSupport.stream(table.snapshots().spliterator(), false).anyMatch(check::isOwn);
+    static boolean has(Table table, String tag) {
+        return StreamSupport.stream(table.snapshots().spliterator(), false)
+                .anyMatch(snapshot -> HistoryCheck.isOf(tag, snapshot));
+    }
+
+    private HistoryCheck check(Table table) {
+        return new HistoryCheck(request.job().tag(), pin, table);
     }
 
     /**
@@ -59,7 +62,7 @@ final class IcebergCommit {
         Optional<String> conflict = Optional.empty();
         for (int tries = 0; tries <= MAX_TRIES; tries++) {
             BaseTable table = catalog.load().orElse(null);
-            if (table != null && has(table, check)) {
+            if (table != null && has(table, request.job().tag())) {
                 return Optional.empty();
             }
             checkOutcomeIsKnown(table);
@@ -83,7 +86,7 @@ final class IcebergCommit {
     private void checkOutcomeIsKnown(@Nullable Table table) throws StorageException {
         boolean isSame = pin.uuid().isEmpty()
                 || (table != null && table.uuid().toString().equals(pin.uuid()));
-        if (!isSame || (table != null && !check.validate(SnapshotUtil.currentAncestors(table)))) {
+        if (!isSame || (table != null && !check(table).validate(SnapshotUtil.currentAncestors(table)))) {
             throw StorageException.permanent(
                     "Cannot tell whether " + request.table().name() + " has the rows of this"
                             + " job, so its files stay: since the job began, "
@@ -112,7 +115,7 @@ final class IcebergCommit {
         if (!table.schema().sameSchema(layout.schema()) || !table.spec().compatibleWith(layout)) {
             return Optional.of("its catalog has changed the columns of the new table. Create the table first");
         }
-        append(creation.newAppend(), dataFiles(table, table.spec(), layout.schema()));
+        append(table, dataFiles(table, table.spec(), layout.schema()));
         creation.commitTransaction();
         return Optional.empty();
     }
@@ -126,7 +129,7 @@ final class IcebergCommit {
                 new Partitions(Objects.requireNonNull(table.specs().get(pinned.specId())));
         List<DataFile> added = dataFiles(table, partitions.spec(), pinned.schema());
         if (!request.overwrites() && request.replaced().isEmpty()) {
-            append(table.newAppend(), added);
+            append(table, added);
             return Optional.empty();
         }
         Expression replaced = request.replaced()
@@ -139,7 +142,7 @@ final class IcebergCommit {
                 .validateNoConflictingDeletes();
         Optional.ofNullable(pin.snapshot()).ifPresent(overwrite::validateFromSnapshot);
         added.forEach(overwrite::addFile);
-        commit(overwrite);
+        commit(table, overwrite);
         return Optional.empty();
     }
 
@@ -162,14 +165,15 @@ final class IcebergCommit {
                 .toList();
     }
 
-    private void append(AppendFiles append, List<DataFile> added) {
+    private void append(Table table, List<DataFile> added) {
+        AppendFiles append = table.newAppend();
         added.forEach(append::appendFile);
-        commit(append);
+        commit(table, append);
     }
 
-    private void commit(SnapshotUpdate<?> update) {
+    private void commit(Table table, SnapshotUpdate<?> update) {
         update.set(HistoryCheck.TAG, request.job().tag());
-        update.validateWith(check);
+        update.validateWith(check(table));
         update.commit();
     }
 }

@@ -102,11 +102,10 @@ public final class IcebergTarget implements ExternalTarget {
 
     @Override
     public boolean hasCommitted() throws StorageException {
-        HistoryCheck check = new HistoryCheck(request.job().tag(), null);
         return OpenCatalog.with(
                 name,
                 catalog -> catalog.load()
-                        .filter(table -> IcebergCommit.has(table, check))
+                        .filter(table -> IcebergCommit.has(table, request.job().tag()))
                         .isPresent());
     }
 

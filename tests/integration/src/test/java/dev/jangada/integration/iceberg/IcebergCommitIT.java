@@ -8,12 +8,14 @@ import dev.jangada.integration.support.ExternalJob;
 import dev.jangada.integration.support.FaultProxy;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -72,6 +74,35 @@ class IcebergCommitIT extends CommitContract {
         assertThatThrownBy(() -> job.at(location).abort()).hasMessageContaining("Cannot tell whether");
 
         assertThat(ids(table)).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    @LongForm
+    void rollbackOfAConflictLetsNoAbortedJobCommit() throws Exception {
+        for (int request = 0; ; request++) {
+            String table = newTable();
+            append(table, 1);
+            long base = catalogs.load(table).currentSnapshot().snapshotId();
+            ExternalJob job = new ExternalJob(true, warehouse);
+            Manifest parts = job.write(location(table, false), 2);
+            FaultProxy.Fault fault = proxy().plan(request, false);
+            CompletableFuture<Boolean> first = publishing(job.at(location(table, true)), parts);
+            CompletableFuture.anyOf(fault.reached(), first).join();
+            if (ids(table).contains(2L)) {
+                fault.release();
+                first.join();
+                assertThat(request).as("the requests before the commit").isGreaterThan(2);
+                return;
+            }
+
+            append(table, 5);
+            assertThat(job.at(location(table, false)).abort()).contains(false);
+            catalogs.load(table).manageSnapshots().rollbackTo(base).commit();
+            fault.release();
+
+            assertThat(first.join()).as("a commit at request %d", request).isFalse();
+            assertThat(ids(table)).containsExactly(1L);
+        }
     }
 
     @Test

@@ -95,8 +95,7 @@ public abstract class CommitContract {
         List<Long> before = change == Change.FIRST ? List.of() : List.of(1L);
         List<Long> after = change == Change.APPEND ? List.of(1L, 2L, 3L) : List.of(2L, 3L);
         FaultProxy.Fault fault = proxy().plan(request, losesReply);
-        CompletableFuture<Boolean> succeeded =
-                CompletableFuture.supplyAsync(() -> publishes(first, parts), Thread::startVirtualThread);
+        CompletableFuture<Boolean> succeeded = publishing(first, parts);
         CompletableFuture.anyOf(fault.reached(), succeeded).join();
         if (losesReply) {
             succeeded.join();
@@ -129,6 +128,11 @@ public abstract class CommitContract {
             assertThat(e.retryable()).as(e.getMessage()).isTrue();
             return attempt.call();
         }
+    }
+
+    /** Starts a publisher, whose result is whether it reports a commit. */
+    protected static CompletableFuture<Boolean> publishing(ExternalCommit commit, Manifest parts) {
+        return CompletableFuture.supplyAsync(() -> publishes(commit, parts), Thread::startVirtualThread);
     }
 
     private static boolean publishes(ExternalCommit commit, Manifest parts) {
