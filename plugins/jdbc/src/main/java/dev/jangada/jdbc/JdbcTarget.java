@@ -104,6 +104,9 @@ final class JdbcTarget implements ExternalTarget {
                 if (other.isPresent()) {
                     throw refusal("another job (" + other.get() + ") has written rows that this one replaces, since it"
                             + " began. Run it again");
+                } else if (rows.wouldDeleteNewerRows()) {
+                    throw refusal(
+                            "another program has written rows that the job replaces, since it began. Run it again");
                 }
             }
             rows.run(load);

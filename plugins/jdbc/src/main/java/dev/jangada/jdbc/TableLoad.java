@@ -31,6 +31,7 @@ record TableLoad(Connection connection, PinnedTable table, LoadMode mode) {
         Database.execute(connection, "EXPLAIN " + insert(columns, "(SELECT (NULL::" + table.name() + ").*) r"));
         if (mode.replaces()) {
             Database.execute(connection, "EXPLAIN " + delete(), values());
+            Database.execute(connection, "EXPLAIN " + newerRows(), valuesAndSnapshot());
         }
     }
 
@@ -39,9 +40,33 @@ record TableLoad(Connection connection, PinnedTable table, LoadMode mode) {
         Database.execute(connection, "LOCK TABLE " + table.name() + " IN SHARE ROW EXCLUSIVE MODE");
     }
 
+    /**
+     * Returns whether a row that the load would delete was written after the job began. A row has only the low 32 bits
+     * of its transaction's id. Their age gives the whole id, if the row is recent.
+     */
+    boolean wouldDeleteNewerRows() throws SQLException {
+        return !Database.execute(connection, newerRows(), valuesAndSnapshot()).isEmpty();
+    }
+
+    private String newerRows() {
+        return "SELECT " + replacedRows()
+                + " AND CASE WHEN age(xmin) BETWEEN 1 AND (SELECT age(pg_snapshot_xmin(?)::xid))"
+                + " THEN NOT pg_visible_in_snapshot((pg_current_xact_id()::text::bigint - age(xmin))::text::xid8, ?) END"
+                + " LIMIT 1";
+    }
+
+    private String[] valuesAndSnapshot() {
+        return Stream.concat(Stream.of(values()), Stream.of(table.snapshot(), table.snapshot()))
+                .toArray(String[]::new);
+    }
+
     /** TRUNCATE would show an empty table to a reader with an older snapshot. */
     private String delete() {
-        return "DELETE FROM " + table.name() + " WHERE true"
+        return "DELETE " + replacedRows();
+    }
+
+    private String replacedRows() {
+        return "FROM " + table.name() + " WHERE true"
                 + mode.matching().keySet().stream()
                         .map(column -> " AND " + Database.quoted(column) + " = ?")
                         .collect(Collectors.joining());

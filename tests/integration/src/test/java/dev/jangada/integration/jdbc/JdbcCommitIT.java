@@ -10,6 +10,8 @@ import dev.jangada.storage.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -61,6 +63,41 @@ class JdbcCommitIT extends CommitContract {
 
         assertThat(ids(table)).containsExactly(1L, 1L);
         assertThat(warehouse.resolve("_loads")).isEmptyDirectory();
+    }
+
+    @Test
+    void replacementYieldsToAnotherProgramThatWritesItsRows() throws Exception {
+        String table = newTable();
+        String location = location(table, false) + "&replace.id=1";
+        ExternalJob unharmed = new ExternalJob(false, warehouse);
+        Manifest parts = unharmed.write(location, 1);
+        postgres.execute("INSERT INTO " + table + " VALUES (2)");
+        unharmed.at(location).publish(parts);
+
+        ExternalJob late = new ExternalJob(false, warehouse);
+        try (Connection other = DriverManager.getConnection(postgres.url())) {
+            other.setAutoCommit(false);
+            other.prepareStatement("INSERT INTO " + table + " VALUES (1)").execute();
+            postgres.execute("INSERT INTO " + table + " VALUES (3)");
+            Manifest none = late.write(location);
+            other.commit();
+            assertThatThrownBy(() -> late.at(location).publish(none)).hasMessageContaining("another program");
+        }
+
+        assertThat(ids(table)).containsExactly(1L, 1L, 2L, 3L);
+    }
+
+    @Test
+    void replacementYieldsToAJobThatHasRemovedItsRows() throws Exception {
+        String table = newTable();
+        String location = location(table, false) + "&replace.id=1";
+        ExternalJob older = new ExternalJob(false, warehouse);
+        Manifest parts = older.write(location, 1);
+        ExternalJob newer = new ExternalJob(false, warehouse);
+        newer.at(location).publish(newer.write(location));
+
+        assertThatThrownBy(() -> older.at(location).publish(parts)).hasMessageContaining("another job");
+        assertThat(ids(table)).isEmpty();
     }
 
     @Test

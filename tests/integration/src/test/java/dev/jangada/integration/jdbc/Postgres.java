@@ -23,8 +23,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Runs a PostgreSQL server. The user {@code test} needs no password, and {@code shop} needs one. */
-final class Postgres implements BeforeAllCallback, AfterAllCallback {
-    static final String PASSWORD = "pelican-of-the-shop";
+public final class Postgres implements BeforeAllCallback, AfterAllCallback {
+    public static final String PASSWORD = "pelican-of-the-shop";
 
     private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
 
@@ -48,7 +48,7 @@ final class Postgres implements BeforeAllCallback, AfterAllCallback {
         execute("CREATE USER shop SUPERUSER PASSWORD '" + PASSWORD + "'");
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test";
     }
 
@@ -57,12 +57,12 @@ final class Postgres implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** Returns the location of the database, followed by a table or by options. */
-    String at(String rest) {
+    public String at(String rest) {
         return "postgresql://test@127.0.0.1:" + port + "/postgres" + rest;
     }
 
     /** Runs statements, and returns the first column of their result. */
-    List<String> execute(String sql) throws SQLException {
+    public List<String> execute(String sql) throws SQLException {
         List<String> values = new ArrayList<>();
         try (Statement statement = Objects.requireNonNull(connection).createStatement();
                 ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
