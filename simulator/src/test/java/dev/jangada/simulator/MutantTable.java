@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.testsupport.mutant.Mutant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

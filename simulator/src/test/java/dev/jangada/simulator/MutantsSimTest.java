@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Slow;
 import dev.jangada.testsupport.Tier;
+import dev.jangada.testsupport.mutant.Mutant;
+import dev.jangada.testsupport.mutant.MutantLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

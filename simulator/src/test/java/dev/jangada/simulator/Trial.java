@@ -1,5 +1,7 @@
 package dev.jangada.simulator;
 
+import dev.jangada.testsupport.mutant.Mutant;
+import dev.jangada.testsupport.mutant.MutantLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Plants mutants and runs a {@link Detector} on the mutated code.
@@ -34,7 +37,7 @@ record Trial(List<Mutant> mutants, Path root) {
         List<Set<String>> files = mutants.stream().map(Mutant::files).toList();
         long distinct = files.stream().flatMap(Set::stream).distinct().count();
         if (distinct < files.stream().mapToInt(Set::size).sum()) {
-            return MutantLoader.of(MutantLoader.compile(Mutant.sources(root, mutants)));
+            return new MutantLoader(Trial::dependsOnCore, MutantLoader.compile(Mutant.sources(root, mutants)));
         }
         Map<String, byte[]> classes = new HashMap<>();
         for (Mutant mutant : mutants) {
@@ -45,7 +48,7 @@ record Trial(List<Mutant> mutants, Path root) {
             }
             classes.putAll(known);
         }
-        return MutantLoader.of(classes);
+        return new MutantLoader(Trial::dependsOnCore, classes);
     }
 
     /** Runs the detector {@code how} with the seeds up to {@code runs}. */
@@ -83,5 +86,10 @@ record Trial(List<Mutant> mutants, Path root) {
     interface Detector extends BiFunction<List<Long>, Set<String>, String> {
         /** Represents all saved schedules. Only the simulator has any. */
         long SAVED = 0;
+    }
+
+    private static boolean dependsOnCore(String name) {
+        return Stream.of("core.", "master.", "worker.", "simulator.")
+                .anyMatch(module -> name.startsWith("dev.jangada." + module));
     }
 }

@@ -31,7 +31,9 @@ public abstract class CommitContract {
         APPEND,
         REPLACE,
         /** An append to a table without rows, which may not exist. */
-        FIRST
+        FIRST,
+        /** A replacement without rows. */
+        CLEAR
     }
 
     protected abstract FaultProxy proxy();
@@ -63,9 +65,16 @@ public abstract class CommitContract {
         interruptEverywhere(Change.FIRST, false, true);
     }
 
+    /** The abort deletes the parts, which alone would stop any other publisher. */
+    @LongForm
+    @Test
+    void abortStopsAPublisherThatNeedsNoParts() throws Exception {
+        interruptEverywhere(Change.CLEAR, false, true);
+    }
+
     @LongForm
     @ParameterizedTest
-    @EnumSource(Change.class)
+    @EnumSource(names = "CLEAR", mode = EnumSource.Mode.EXCLUDE)
     void noPauseAndNoLostReplyLosesOrDoublesRows(Change change) throws Exception {
         for (boolean losesReply : List.of(false, true)) {
             interruptEverywhere(change, losesReply, false);
@@ -87,13 +96,18 @@ public abstract class CommitContract {
         if (change != Change.FIRST) {
             append(table, 1);
         }
-        UnaryOperator<String> mode = change == Change.REPLACE ? location -> location : ExternalTable::appending;
+        boolean replaces = change == Change.REPLACE || change == Change.CLEAR;
+        UnaryOperator<String> mode = replaces ? location -> location : ExternalTable::appending;
         String direct = mode.apply(location(table, false));
-        ExternalJob job = new ExternalJob(change == Change.REPLACE, warehouse);
-        Manifest parts = job.write(direct, 2, 3);
+        ExternalJob job = new ExternalJob(replaces, warehouse);
+        Manifest parts = change == Change.CLEAR ? job.write(direct) : job.write(direct, 2, 3);
         ExternalCommit first = job.at(mode.apply(location(table, true)));
         List<Long> before = change == Change.FIRST ? List.of() : List.of(1L);
-        List<Long> after = change == Change.APPEND ? List.of(1L, 2L, 3L) : List.of(2L, 3L);
+        List<Long> after = switch (change) {
+            case APPEND -> List.of(1L, 2L, 3L);
+            case REPLACE, FIRST -> List.of(2L, 3L);
+            case CLEAR -> List.of();
+        };
         FaultProxy.Fault fault = proxy().plan(request, losesReply);
         CompletableFuture<Boolean> succeeded = publishing(first, parts);
         CompletableFuture.anyOf(fault.reached(), succeeded).join();

@@ -1,4 +1,4 @@
-package dev.jangada.simulator;
+package dev.jangada.testsupport.mutant;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,17 +21,17 @@ import java.util.stream.Collectors;
  * @param mask the mutant that removes a second safeguard, if this bug is visible only without that safeguard
  * @param edits the replacements
  */
-record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edits) {
-    Mutant {
+public record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edits) {
+    public Mutant {
         edits = List.copyOf(edits);
     }
 
-    boolean isMasked() {
+    public boolean isMasked() {
         return mask.isPresent();
     }
 
     /** Returns the files that the mutant changes. */
-    Set<String> files() {
+    public Set<String> files() {
         return edits.stream().map(Edit::file).collect(Collectors.toSet());
     }
 
@@ -42,7 +42,7 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
      * @param old the text to replace, which must occur exactly once
      * @param now the replacement
      */
-    record Edit(String file, String old, String now) {
+    public record Edit(String file, String old, String now) {
         /** Returns {@code source} with the replacement applied. */
         String in(String source) {
             StringBuilder pattern = new StringBuilder();
@@ -63,7 +63,7 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
     }
 
     /** Returns the changed sources by file, with all {@code mutants} applied. The mutants must not overlap. */
-    static Map<String, String> sources(Path root, List<Mutant> mutants) throws IOException {
+    public static Map<String, String> sources(Path root, List<Mutant> mutants) throws IOException {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Mutant mutant : mutants) {
             for (Edit edit : mutant.edits) {
@@ -80,7 +80,7 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
      * {@code =~ name behind other: description} if it is masked. Then follow a line {@code @ file}, lines of old text
      * that start with {@code -}, and lines of new text that start with {@code +}.
      */
-    static List<Mutant> read(String text) {
+    public static List<Mutant> read(String text) {
         List<Mutant> mutants = new ArrayList<>();
         for (String part : text.split("(?m)^=(?==|~)")) {
             if (part.startsWith("= ") || part.startsWith("~ ")) {

@@ -1,4 +1,4 @@
-package dev.jangada.simulator;
+package dev.jangada.testsupport.mutant;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -18,34 +19,31 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/**
- * Loads a private copy of the core and of all classes that depend on it, with some classes compiled from mutated
- * sources. Protocol messages and libraries come from the parent loader.
- */
-final class MutantLoader extends ClassLoader {
-    private static final List<String> OWN =
-            List.of("dev.jangada.core.", "dev.jangada.master.", "dev.jangada.worker.", "dev.jangada.simulator.");
-
+/** Loads a private copy of some packages, with some classes compiled from mutated sources. */
+public final class MutantLoader extends ClassLoader {
     /** Reused for all mutants of a thread, because opening the jars takes longer than compiling a file. */
     private static final ThreadLocal<JavaFileManager> FILES = ThreadLocal.withInitial(
             () -> ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
 
+    private final Predicate<String> isCopied;
     private final Map<String, byte[]> changed;
 
-    private MutantLoader(Map<String, byte[]> changed) {
+    /**
+     * Creates a loader.
+     *
+     * @param isCopied accepts the names of the changed classes, and of all that depend on them
+     * @param changed the bytecode to use instead of the original, by class name
+     */
+    public MutantLoader(Predicate<String> isCopied, Map<String, byte[]> changed) {
         super(MutantLoader.class.getClassLoader());
+        this.isCopied = isCopied;
         this.changed = changed;
-    }
-
-    /** Returns a loader that uses the bytecode in {@code changed}, keyed by class name, instead of the original. */
-    static MutantLoader of(Map<String, byte[]> changed) {
-        return new MutantLoader(changed);
     }
 
     /**
      * Compiles {@code sources}, keyed by file, and returns the bytecode by class name. A compile error is an exception.
      */
-    static Map<String, byte[]> compile(Map<String, String> sources) {
+    public static Map<String, byte[]> compile(Map<String, String> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter said = new StringWriter();
         List<JavaFileObject> units = new ArrayList<>();
@@ -64,7 +62,7 @@ final class MutantLoader extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (OWN.stream().noneMatch(name::startsWith)) {
+        if (!isCopied.test(name)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
