@@ -47,6 +47,7 @@ final class Catalogs implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         Files.createDirectories(settings());
+        Files.createDirectories(local());
         catalog.initialize(
                 "rest",
                 Map.of(
