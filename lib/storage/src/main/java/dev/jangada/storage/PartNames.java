@@ -81,10 +81,15 @@ public final class PartNames {
             return Optional.of("it has more than " + MAX_LEVELS + " levels");
         } else if (RESERVED.contains(names[0]) || names[0].startsWith(STAGING_MARK)) {
             return Optional.of("its first level is a name that Jangada reserves");
-        } else if (path.chars().anyMatch(c -> c == '\\' || Character.isISOControl(c))) {
-            return Optional.of("it has a backslash or a control character");
-        } else if (path.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            return Optional.of("it has an unpaired surrogate");
+        }
+        // A loop, because a JVM that has just started checks each part of a long table's manifest.
+        for (int i = 0, c; i < path.length(); i += Character.charCount(c)) {
+            c = path.codePointAt(i);
+            if (c == '\\' || Character.isISOControl(c)) {
+                return Optional.of("it has a backslash or a control character");
+            } else if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
+                return Optional.of("it has an unpaired surrogate");
+            }
         }
         for (String name : names) {
             if (name.isEmpty() || name.equals(".") || name.equals("..")) {
