@@ -143,10 +143,7 @@ record PartitionOutput(String directory, JobIdentity job) {
             if (Tables.isOfRejects(change.name()) && change.after() != PartitionChange.ABSENT) {
                 PartitionNote.addRejects(change.name(), change.after(), counters);
             } else {
-                PartitionNote kind = change.before() == PartitionChange.ABSENT
-                        ? PartitionNote.ADDED
-                        : change.after() == PartitionChange.ABSENT ? PartitionNote.DROPPED : PartitionNote.REPLACED;
-                kind.add(change.name(), change.before(), change.after(), counters);
+                change.note(counters);
             }
         }
         return counters;

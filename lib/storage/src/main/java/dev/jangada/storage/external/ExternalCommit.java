@@ -96,7 +96,9 @@ public final class ExternalCommit {
                 }
             }
         }
-        return finish();
+        Map<String, Long> counters = finish();
+        target.changes().forEach(change -> change.note(counters));
+        return counters;
     }
 
     private List<PartSummary> published() throws StorageException {

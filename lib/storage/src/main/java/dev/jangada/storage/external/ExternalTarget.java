@@ -5,6 +5,7 @@ import dev.jangada.common.type.ExternalRows;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.table.PartitionChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -66,6 +67,11 @@ public interface ExternalTarget {
      * @throws StorageException if the commit has failed, or its outcome is unknown
      */
     void commit(Load load) throws StorageException;
+
+    /** Returns the partitions that the job's commit has replaced, for its summary. */
+    default List<PartitionChange> changes() throws StorageException {
+        return List.of();
+    }
 
     /**
      * Makes the outcome final: after this call, no publisher changes the table any more.

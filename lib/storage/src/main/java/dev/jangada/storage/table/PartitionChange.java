@@ -1,5 +1,6 @@
 package dev.jangada.storage.table;
 
+import dev.jangada.common.PartitionNote;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,5 +24,13 @@ public record PartitionChange(String name, long before, long after) {
                 .map(name ->
                         new PartitionChange(name, before.getOrDefault(name, ABSENT), after.getOrDefault(name, ABSENT)))
                 .toList();
+    }
+
+    /** Adds this change to the counters from which a job's summary is made. */
+    public void note(Map<String, Long> counters) {
+        PartitionNote kind = before == ABSENT
+                ? PartitionNote.ADDED
+                : after == ABSENT ? PartitionNote.DROPPED : PartitionNote.REPLACED;
+        kind.add(name, before, after, counters);
     }
 }

@@ -17,6 +17,7 @@ import org.apache.iceberg.MetricsConfig;
 import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
@@ -43,9 +44,11 @@ final class IcebergCommit {
         this.files = files;
     }
 
-    static boolean has(Table table, String tag) {
+    /** Returns the snapshot of a job. */
+    static Optional<Snapshot> find(Table table, String tag) {
         return StreamSupport.stream(table.snapshots().spliterator(), false)
-                .anyMatch(snapshot -> HistoryCheck.isOf(tag, snapshot));
+                .filter(snapshot -> HistoryCheck.isOf(tag, snapshot))
+                .findFirst();
     }
 
     private HistoryCheck check(Table table) {
@@ -62,7 +65,7 @@ final class IcebergCommit {
         Optional<String> conflict = Optional.empty();
         for (int tries = 0; tries <= MAX_TRIES; tries++) {
             BaseTable table = catalog.load().orElse(null);
-            if (table != null && has(table, request.job().tag())) {
+            if (table != null && find(table, request.job().tag()).isPresent()) {
                 return Optional.empty();
             }
             checkOutcomeIsKnown(table);

@@ -11,6 +11,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.external.ExternalTarget;
 import dev.jangada.storage.support.ParallelRequests;
+import dev.jangada.storage.table.PartitionChange;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +106,8 @@ public final class IcebergTarget implements ExternalTarget {
         return OpenCatalog.with(
                 name,
                 catalog -> catalog.load()
-                        .filter(table -> IcebergCommit.has(table, request.job().tag()))
+                        .flatMap(
+                                table -> IcebergCommit.find(table, request.job().tag()))
                         .isPresent());
     }
 
@@ -115,6 +117,18 @@ public final class IcebergTarget implements ExternalTarget {
         if (refusal.isPresent()) {
             throw StorageException.permanent("Nothing was committed to " + name + ": " + refusal.get() + ".");
         }
+    }
+
+    @Override
+    public List<PartitionChange> changes() throws StorageException {
+        return !request.overwrites() && request.replaced().isEmpty()
+                ? List.of()
+                : OpenCatalog.with(
+                        name,
+                        catalog -> catalog.load()
+                                .map(table ->
+                                        ReplacedRows.of(table, request.job().tag()))
+                                .orElse(List.of()));
     }
 
     /**

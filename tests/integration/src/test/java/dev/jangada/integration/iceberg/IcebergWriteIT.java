@@ -89,7 +89,12 @@ class IcebergWriteIT {
         jobs.run(load(table, "5,2026-03-02T13:00:00Z,,5").arg("replace", ""));
         assertThat(ids(table)).isEqualTo("{'ids':[1,3,4,5]}");
 
-        jobs.run(load(table, "6,2026-03-02T14:00:00Z,PT,6").arg("replace", "soldAt_day=2026-03-02"));
+        JobStatus redone = jobs.run(load(table, "6,2026-03-02T14:00:00Z,PT,6").arg("replace", "soldAt_day=2026-03-02"));
+        assertThat(PartitionNote.lines(redone.counters()))
+                .containsExactly(
+                        "added soldAt_day=2026-03-02/country=PT (1 record)",
+                        "dropped soldAt_day=2026-03-02/country=São Tomé (1 record),"
+                                + " soldAt_day=2026-03-02/country=null (2 records)");
         assertThat(ids(table)).isEqualTo("{'ids':[1,6]}");
 
         jobs.run(load(table, "7,2026-03-03T00:00:00Z,BR,7.25").overwrite());
