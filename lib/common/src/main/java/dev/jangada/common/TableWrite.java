@@ -11,7 +11,7 @@ import java.util.List;
 public record TableWrite(String name, List<String> partitions) {
     /** Names the way to change a table that exists. */
     public static final String ADVICE = "To add or replace only some partitions of a table, write it with"
-            + " replacePartitions() in Java, replace_partitions=True in Python, or REPLACE_PARTITIONS in SQL";
+            + " replacePartitions() in Java, replace_partitions=True in Python, or --replace-partitions in SQL";
 
     /** Copies the list. */
     public TableWrite {

@@ -1,5 +1,6 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.Encoding;
@@ -178,7 +179,7 @@ final class OutputWriter {
 
     private LocalRunException fail(Exception thrown) {
         LocalRunException described = new LocalRunException(
-                thrown instanceof FormatException
+                thrown instanceof FormatException || thrown instanceof JobDefinitionException
                         ? String.valueOf(thrown.getMessage())
                         : "the format '" + spec.format().id() + "' failed to write the output: "
                                 + Throwables.describe(thrown),

@@ -122,9 +122,7 @@ final class Database {
             String state = String.valueOf(e.getSQLState());
             String message = "Cannot use " + location.name() + ": "
                     + PrintableText.ofLine(String.valueOf(e.getMessage()).replaceAll("\\s*\\n\\s*", " "))
-                    + (state.startsWith("28") || state.equals("08004")
-                            ? ". Check the user, and the password in ?secret=NAME."
-                            : "");
+                    + (state.startsWith("28") || state.equals("08004") ? adviceOnLogin() : "");
             throw TEMPORARY.matcher(state).matches()
                     ? StorageException.temporary(message, e)
                     : StorageException.permanent(message, e);
@@ -133,6 +131,13 @@ final class Database {
         } catch (IOException e) {
             throw StorageException.permanent("Cannot use " + location.name() + ": " + e.getMessage() + ".", e);
         }
+    }
+
+    private String adviceOnLogin() {
+        String secret = location.options().get(ExternalTable.SECRET);
+        return secret == null
+                ? " (the location names no secret with a password: add ?secret=NAME)"
+                : " (check the user, and the password in the secret " + secret + ")";
     }
 
     /** Runs a statement whose values are text, and returns its rows as text. The server converts both. */

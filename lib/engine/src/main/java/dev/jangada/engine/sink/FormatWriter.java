@@ -1,5 +1,6 @@
 package dev.jangada.engine.sink;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.type.Type;
@@ -112,7 +113,7 @@ final class FormatWriter implements Closeable {
 
     private TaskException explain(Throwable thrown) throws StorageException {
         part.checkNotFailed();
-        return thrown instanceof FormatException
+        return thrown instanceof FormatException || thrown instanceof JobDefinitionException
                 ? new OutputException(String.valueOf(thrown.getMessage()))
                 : UserCodeException.of("the format '" + format.id() + "' failed to write the output", thrown);
     }

@@ -71,7 +71,8 @@ public final class SqlCommand implements JobCommand {
 
     @Option(
             names = "--replace-partitions",
-            description = "with --partition-by: replace only the partitions that get rows, and keep the others")
+            description =
+                    "with --partition-by, or for an Iceberg table: replace only the partitions that get rows, and keep the others")
     private boolean replacesPartitions;
 
     @Option(

@@ -48,7 +48,7 @@ public final class PrunedFiles {
         return duck.rows("SELECT CAST(v AS VARCHAR) FROM (SELECT c, TRY_CAST(c AS "
                 + bound.column().type() + ") AS v"
                 + " FROM (SELECT " + bound.constant() + " AS c)) WHERE v IS NOT NULL"
-                + " AND IF(typeof(v) = 'VARCHAR', typeof(c) = 'VARCHAR' AND current_setting('default_collation') = '',"
+                + " AND IF(typeof(v) = 'VARCHAR', typeof(c) = 'VARCHAR',"
                 + " typeof(c) = typeof(v) OR NOT regexp_matches(typeof(c), 'ZONE|DOUBLE|FLOAT'))");
     }
 
