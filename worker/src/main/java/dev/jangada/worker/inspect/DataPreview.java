@@ -1,5 +1,6 @@
 package dev.jangada.worker.inspect;
 
+import dev.jangada.common.ExternalTable;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.data.DataSetAddress;
@@ -183,6 +184,11 @@ public final class DataPreview {
 
     private static InspectionAnswer previewOutput(DataQuery query) throws IOException {
         String path = query.getPath();
+        if (ExternalTable.isExternal(path)) {
+            return refusal(
+                    ErrorCode.WRONG_STATE,
+                    "only a job can read the table " + ExternalTable.nameOf(path) + ": query it with jangada sql");
+        }
         Storage storage = Storages.byPath();
         Optional<JobIdentity> writer = storage.ancestors(path).get(0).publisher();
         if (writer.isEmpty() && !query.getPrincipal().isEmpty() && !query.hasRights()) {
