@@ -11,13 +11,16 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The database that a location names, and the table in it. Immutable. */
@@ -95,7 +98,10 @@ final class Database {
         source.setSslKey("");
         source.setGssEncMode("disable");
         source.setJaasLogin(false);
-        return source.getConnection(ExternalTable.decoded(parts.group("user")), password());
+        Properties login = new Properties();
+        login.putAll(Map.of("user", ExternalTable.decoded(parts.group("user")), "password", password()));
+        // DriverManager looks for drivers once. With a job's class loader, it could miss those of an embedding program.
+        return Objects.requireNonNull(new Driver().connect(source.getUrl(), login));
     }
 
     private String password() throws StorageException {

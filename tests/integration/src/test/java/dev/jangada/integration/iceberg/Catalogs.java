@@ -48,6 +48,7 @@ final class Catalogs implements BeforeAllCallback, AfterAllCallback {
     public void beforeAll(ExtensionContext context) throws Exception {
         Files.createDirectories(settings());
         Files.createDirectories(local());
+        Class.forName("org.sqlite.JDBC"); // DriverManager may have looked for drivers in the classes of a job.
         catalog.initialize(
                 "rest",
                 Map.of(

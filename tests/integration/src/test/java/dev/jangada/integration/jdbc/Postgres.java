@@ -44,6 +44,7 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
                 directory.resolve("data/pg_hba.conf"),
                 "host all test 127.0.0.1/32 trust\nhost all all 127.0.0.1/32 scram-sha-256\n");
         run("pg_ctl", "-w", "-l", directory + "/log", "-o", "-F -h 127.0.0.1 -p " + port + " -k " + directory, "start");
+        Class.forName("org.postgresql.Driver"); // DriverManager may have looked for drivers in the classes of a job.
         connection = DriverManager.getConnection(url());
         execute("CREATE USER shop SUPERUSER PASSWORD '" + PASSWORD + "'");
     }
