@@ -12,6 +12,7 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
@@ -173,7 +174,7 @@ class AggregationTest {
                 .as("records that were written")
                 .isEqualTo(shuffled);
 
-        for (long memory : new long[] {0, 400 << 10}) {
+        for (long memory : Tier.isLongForm() ? List.of(0L, 400L << 10) : List.of(400L << 10)) {
             InMemoryStorage scarce = new InMemoryStorage();
             Counters spilled = run(program, scarce, memory);
             assertThat(spilled.get(Counter.SPILLED_RECORDS)).isGreaterThan(shuffled);

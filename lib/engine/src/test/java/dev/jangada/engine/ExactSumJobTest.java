@@ -11,6 +11,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
@@ -20,10 +21,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that sums and means of {@code double} are identical for any split size, memory budget and number of keys. */
 class ExactSumJobTest {
@@ -75,8 +77,13 @@ class ExactSumJobTest {
         return all.stream().map(BigDecimal::new).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
+    static Stream<Object[]> sizes() {
+        return Stream.of(new Object[][] {{7, 1_000_000}, {1_500, 70_000}, {7, 9_000}, {9_000, 1_000_000}})
+                .limit(Tier.isLongForm() ? 4 : 2);
+    }
+
     @ParameterizedTest
-    @CsvSource({"7,1000000", "7,9000", "1500,70000", "9000,1000000"})
+    @MethodSource("sizes")
     @Slow
     void sumsAndMeansAreThoseOfBigDecimal(int keys, int splitBytes) throws Exception {
         write(keys);

@@ -14,6 +14,7 @@ import dev.jangada.planner.PlanPrinter;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,8 @@ class ReduceSideJoinTest {
     void eitherSideCanComeFromTheReduceTasks() throws Exception {
         long seed = 0;
         for (var grouping : GROUPINGS) {
-            for (var join : JOINS) {
+            var one = JOINS.get(GROUPINGS.indexOf(grouping) % JOINS.size());
+            for (var join : Tier.isLongForm() ? JOINS : List.of(one)) {
                 check(
                         job -> join.apply(numbers(job, 40, 0).top(2), grouping.apply(numbers(job, 50, 10)))
                                 .writeText(),

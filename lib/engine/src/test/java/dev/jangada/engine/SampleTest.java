@@ -8,7 +8,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
-import dev.jangada.testsupport.Slow;
+import dev.jangada.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -73,7 +73,7 @@ class SampleTest {
     }
 
     @Test
-    @Slow
+    @LongForm
     void equalRecordsAfterAJoin() throws Exception {
         assertTenth((lines, sample) ->
                 sample.apply(lines.join(lines.distinct(), a -> a, b -> b).map((a, b) -> "BR")));
