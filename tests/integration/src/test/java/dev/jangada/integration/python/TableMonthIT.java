@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keeps a table through a chaos run, and lets other programs read it. */
 @LongForm
 class TableMonthIT {
+    private static final int NIGHTS = Integer.getInteger("chaos.nights", 31);
+
     private static final String READ = """
             import collections, sys, duckdb, pyarrow.dataset
             rows = pyarrow.dataset.dataset("events", partitioning="hive").to_table().to_pylist()
@@ -43,14 +45,14 @@ class TableMonthIT {
         Tool.PYSPARK.require();
         Path java = Tool.JDK_17.require().resolve("../..").normalize(); // Spark 4.1 reads no files on Java 25.
         ProcessBuilder run = new UserShell(directory)
-                .command(
-                        "jangada chaos run --nights 31 --seed 107 --minutes 1 --faults kill,pause,partition --dir run");
+                .command("jangada chaos run --nights " + NIGHTS
+                        + " --seed 107 --minutes 1 --faults kill,pause,partition --dir run");
         Process chaos = run.redirectErrorStream(true).start();
         String printed = new String(chaos.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(printed).contains("PASSED");
         Path lake = directory.resolve("run/data/out/lake");
-        assertThat(lake.resolve("night-31")).exists();
+        assertThat(lake.resolve("night-" + NIGHTS)).exists();
         Files.writeString(lake.resolve("read.py"), READ);
         Files.writeString(lake.resolve("spark.py"), READ_WITH_SPARK);
         new UserShell(lake, Tool.TABLE_READERS).succeed("python3 read.py");
