@@ -193,7 +193,7 @@ public final class Conversions {
                 || (scaled.scale() < value.scale() && scaled.compareTo(value) != 0)) {
             throw new IllegalArgumentException(
                     "does not fit into " + shape.precision() + " digits with " + shape.scale()
-                            + " after the point (round it first, or give the column another size, in Java with @Decimal)");
+                            + " after the point (round it, or give the column another size; in Java, use setScale or @Decimal)");
         }
         return scaled;
     }
