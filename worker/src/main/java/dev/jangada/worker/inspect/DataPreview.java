@@ -1,8 +1,8 @@
 package dev.jangada.worker.inspect;
 
-import dev.jangada.common.ExternalTable;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.jangada.common.ExternalTable;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.HashPartition;
 import dev.jangada.data.ObjectCursor;
