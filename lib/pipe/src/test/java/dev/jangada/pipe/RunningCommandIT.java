@@ -217,18 +217,18 @@ class RunningCommandIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void seriesLeavesNoProcessBehind() throws InterruptedException {
-        String detached;
+        List<String> detached = new ArrayList<>();
         try (CommandSeries series = new CommandSeries()) {
-            // The first stays in the process group, and the second holds the standard error open.
-            for (String orphan : List.of("env -i sleep 600 &> /dev/null", "setsid sleep 600 > /dev/null")) {
-                String pid = shell(series, orphan + " & echo $!").get(0);
-                await().until(() -> !isRunning(pid));
-            }
+            String inGroup =
+                    shell(series, "env -i sleep 600 &> /dev/null & echo $!").get(0);
+            await().until(() -> !isRunning(inGroup));
+            // This one holds the standard error open. It has left the group, so it may live as long as the series.
+            detached.addAll(shell(series, "setsid sleep 600 > /dev/null & echo $!"));
             assertThatThrownBy(() -> shell(series, "exit 3")).hasMessageContaining("code 3");
-            detached = shell(series, "setsid -f sh -c 'echo $$; exec sleep 600 > /dev/null' 2> /dev/null")
-                    .get(0);
+            detached.addAll(shell(series, "setsid -f sh -c 'echo $$; exec sleep 600 > /dev/null' 2> /dev/null"));
         }
-        await().until(() -> !isRunning(detached));
+        assertThat(detached).hasSize(2);
+        await().until(() -> detached.stream().noneMatch(RunningCommandIT::isRunning));
     }
 
     @Test
