@@ -266,5 +266,12 @@ class LauncherIT {
         assertThat(start("m1:7101", "session")).contains(firstOnly);
         assertThat(start("", "session", "--masters", "m1:7101")).contains(firstOnly);
         assertThat(start("m1:7101", "worker")).doesNotContain(firstOnly);
+        assertThat(start("", "sql", "FROM 'iceberg://c/db/t'", "--output", "out"))
+                .contains(firstOnly);
+        assertThat(start("", "sql", "FROM 'in'", "--output", "iceberg://c/db/t"))
+                .doesNotContain(firstOnly);
+        Path script = Files.writeString(home.resolve("night.sql"), "COPY t TO 'out' (PARTITION_BY day)");
+        assertThat(start("", "sql", "-f", script.toString())).doesNotContain(firstOnly);
+        assertThat(start("m1:7101", "sql", "-f", script.toString())).contains(firstOnly);
     }
 }

@@ -141,7 +141,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
         };
     }
 
-    private Summary of(Row row, String origin) {
+    Summary of(Row row, String origin) {
         Map<String, Found> columns = new TreeMap<>();
         for (Shape.Field field : row.columns.shape.fields()) {
             Shape type = field.shape().content();
@@ -268,7 +268,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
 
     @Override
     public WriteFormat<Object> output(Supplier<byte[]> summary) {
-        return format.withColumns(() -> {
+        return format.withColumns(new OutputRows.Surveyed(() -> {
             if (summary.get().length == 0) {
                 return new Summary("", false, Map.of(), Map.of());
             }
@@ -277,7 +277,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
                 throw new JobDefinitionException("the rows of an output have no columns: keep one, or write JSON");
             }
             return all;
-        });
+        }));
     }
 
     /** Returns the value of a row for a column of the output. */

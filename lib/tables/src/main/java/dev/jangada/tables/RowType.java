@@ -176,6 +176,11 @@ enum RowType implements DynamicType<Row> {
         return rowsOf(output).orElseThrow().into(table);
     }
 
+    @Override
+    public WriteFormat<Object> uniform(WriteFormat<Object> output) {
+        return ((TableOutput) output).uniform();
+    }
+
     private static Optional<TableOutput> rowsOf(WriteFormat<Object> output) {
         return switch (output) {
             case TableOutput table -> Optional.of(table);

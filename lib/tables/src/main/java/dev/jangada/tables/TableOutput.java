@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,7 @@ public final class TableOutput implements WriteFormat<Object> {
     private final RecordShapes shapes;
 
     /** The columns of all {@link Row}s of the output, which the planner provides. */
-    private final @Nullable Supplier<RowSurvey.Summary> columns;
+    private final @Nullable OutputRows columns;
 
     enum Kind {
         CSV,
@@ -69,7 +68,7 @@ public final class TableOutput implements WriteFormat<Object> {
             Optional<Codec> codec,
             Partitioning partitions,
             Map<String, Shape.Scalar> decimals,
-            @Nullable Supplier<RowSurvey.Summary> columns,
+            @Nullable OutputRows columns,
             RecordShapes shapes) {
         this.shapes = shapes;
         this.columns = columns;
@@ -193,7 +192,18 @@ public final class TableOutput implements WriteFormat<Object> {
                 : Optional.of(new RowSurvey(this, kind == Kind.CSV));
     }
 
-    TableOutput withColumns(Supplier<RowSurvey.Summary> found) {
+    /** Returns the output for {@link Row}s that all have the same columns. It needs no survey. */
+    TableOutput uniform() {
+        return withColumns(new OutputRows.Uniform());
+    }
+
+    /** Returns what tells the columns of {@link Row}s, or null for records. */
+    @Nullable
+    OutputRows columns() {
+        return columns;
+    }
+
+    TableOutput withColumns(OutputRows found) {
         return new TableOutput(kind, style, codec, partitions, decimals, found, shapes);
     }
 
@@ -284,6 +294,10 @@ public final class TableOutput implements WriteFormat<Object> {
                 }
             };
         }
+        return Objects.requireNonNull(columns, "only a job can write rows").writer(() -> openSurveyed(part));
+    }
+
+    private Writer<Object> openSurveyed(OutputStream part) throws IOException {
         Shape.Struct all = surveyedShape();
         if (all.fields().isEmpty()) {
             // Other programs refuse a table in which a file has no columns. A file without bytes is not published.
@@ -295,7 +309,8 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     private RowSurvey.Summary surveyed() {
-        return Objects.requireNonNull(columns, "only a job can write rows").get();
+        return Objects.requireNonNull(columns, "only a job can write rows")
+                .summary(new RowSurvey(this, kind == Kind.CSV));
     }
 
     private Shape.Struct surveyedShape() {

@@ -2,6 +2,7 @@ package dev.jangada.tables;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
@@ -70,7 +71,15 @@ final class TargetOutput implements WriteFormat<Object> {
         boolean isPartitioned = table instanceof RowTarget target
                 ? target.isPartitioned(asked.components())
                 : asked.replaced().isPresent();
-        return isPartitioned ? Optional.of(row -> encoding(type).directory(row)) : Optional.empty();
+        return isPartitioned ? Optional.of(row -> directory(row, type)) : Optional.empty();
+    }
+
+    private String directory(Object row, Type<Object> type) throws FormatException {
+        OutputRows columns = rows.columns();
+        if (columns != null) {
+            columns.see(row);
+        }
+        return encoding(type).directory(row);
     }
 
     @Override
@@ -85,6 +94,11 @@ final class TargetOutput implements WriteFormat<Object> {
 
     @Override
     public Writer<Object> open(OutputStream part, Type<Object> type) throws IOException {
+        OutputRows columns = rows.columns();
+        return columns == null ? openKnown(part, type) : columns.writer(() -> openKnown(part, type));
+    }
+
+    private Writer<Object> openKnown(OutputStream part, Type<Object> type) throws IOException {
         if (rows.shapeOf(type).fields().isEmpty()) {
             return row -> {
                 throw new IllegalStateException("an output without columns has a row");

@@ -47,6 +47,11 @@ record ColumnType(String name, int precision, int scale) {
         };
     }
 
+    /** Returns whether it keeps less than microseconds of a time. */
+    boolean roundsTimes() {
+        return name.contains("time") && scale < MICROSECOND_DIGITS;
+    }
+
     /** Returns the shape of a value that is not null. */
     Shape shape() {
         return name.startsWith("_") ? new Shape.ListOf(new Shape.Maybe(scalar())) : scalar();

@@ -15,14 +15,17 @@ import dev.jangada.tables.model.TextValues;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 record CopyRows(String name, PinnedTable table, LoadMode mode) implements RowTarget {
     private static final int BUFFER_BYTES = 64 << 10;
+    private static final int MAX_KNOWN_DATES = 4096;
     private static final int NANOSECOND_DIGITS = 9;
 
     @Override
@@ -67,7 +71,24 @@ record CopyRows(String name, PinnedTable table, LoadMode mode) implements RowTar
                         + PrintableText.quoted(column) + ", so its own rows need that column");
             }
         }
-        return part -> new PartWriter(part, rows);
+        String firstLine = written.stream()
+                .map(column -> String.valueOf(table.names().indexOf(column)))
+                .collect(Collectors.joining(",", "", "\n"));
+        boolean needsNoCheck = mode.matching().isEmpty()
+                && RowFit.keepsAll(given, rows)
+                && written.stream()
+                        .noneMatch(column -> table.column(column).type().roundsTimes());
+        return new Encoding() {
+            @Override
+            public WriteFormat.Writer<Object> open(OutputStream part) {
+                return new PartWriter(part, rows, firstLine);
+            }
+
+            @Override
+            public Optional<Layout> layout() {
+                return needsNoCheck ? Optional.of(new Layout.CopyText(firstLine)) : Optional.empty();
+            }
+        };
     }
 
     /**
@@ -122,18 +143,17 @@ record CopyRows(String name, PinnedTable table, LoadMode mode) implements RowTar
         private final Shape.Struct rows;
         private final ColumnType[] types;
         private final @Nullable String[] required;
+        private final Map<LocalDate, byte[]> dates = new HashMap<>();
         private final ByteSink out = new ByteSink(2 * BUFFER_BYTES);
 
-        PartWriter(OutputStream part, Shape.Struct rows) {
+        PartWriter(OutputStream part, Shape.Struct rows, String firstLine) {
             this.part = part;
             this.rows = rows;
             List<String> names = rows.fields().stream().map(Shape.Field::column).toList();
             this.types =
                     names.stream().map(column -> table.column(column).type()).toArray(ColumnType[]::new);
             this.required = names.stream().map(mode.matching()::get).toArray(String[]::new);
-            out.writeAscii(names.stream()
-                    .map(column -> String.valueOf(table.names().indexOf(column)))
-                    .collect(Collectors.joining(",", "", "\n")));
+            out.writeAscii(firstLine);
         }
 
         @Override
@@ -149,6 +169,8 @@ record CopyRows(String name, PinnedTable table, LoadMode mode) implements RowTar
                         case null -> out.writeAscii("\\N");
                         case Long number -> out.writeDecimal(number);
                         case Integer number -> out.writeDecimal(number);
+                        case Double number -> out.writeAscii(number.toString());
+                        case LocalDate date -> writeDate(date);
                         case List<?> list ->
                             writeEscaped(
                                     array(types[i], (Shape.ListOf) field.shape().content(), list));
@@ -186,6 +208,15 @@ record CopyRows(String name, PinnedTable table, LoadMode mode) implements RowTar
                                     + '"')
                             .orElse("NULL"))
                     .collect(Collectors.joining(",", "{", "}"));
+        }
+
+        /** A table has few different dates. */
+        private void writeDate(LocalDate date) {
+            if (dates.size() == MAX_KNOWN_DATES) {
+                dates.clear();
+            }
+            byte[] text = dates.computeIfAbsent(date, any -> withEra(any, "").getBytes(StandardCharsets.US_ASCII));
+            out.write(text, 0, text.length);
         }
 
         private void writeEscaped(String text) {

@@ -28,6 +28,9 @@ public interface DynamicType<T> extends Type<T> {
     /** Returns an output that writes the same rows for an external table. */
     WriteFormat<Object> into(WriteFormat<Object> output, ExternalRows table);
 
+    /** Returns an output for rows that all have the same columns, as those of a query do. It needs no survey. */
+    WriteFormat<Object> uniform(WriteFormat<Object> output);
+
     /** Returns the survey that an output needs, or empty if each row can be written on its own. */
     Optional<Survey<T>> survey(WriteFormat<Object> output);
 

@@ -7,4 +7,7 @@ package dev.jangada.common.type;
 public interface ExternalRows {
     /** Stands for a table that this process does not look at. A job can be defined with it, but cannot run. */
     ExternalRows UNSEEN = new ExternalRows() {};
+
+    /** Marks an output whose records are the bytes of parts, which are already as the table wants them. */
+    interface Encoded {}
 }

@@ -54,7 +54,9 @@ public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit, Opt
         for (int i = 0; i < sinks.size(); i++) {
             SinkNode sink = sinks.get(i);
             boolean isUnnamed = sink.naming().isEmpty() || sink.table().equals(Optional.of(""));
-            boolean isRows = sink.output().format().getClass().isAnnotationPresent(WritesRows.class);
+            Object format = sink.output().format();
+            boolean isRows =
+                    format.getClass().isAnnotationPresent(WritesRows.class) || format instanceof ExternalRows.Encoded;
             if (i == 0 ? !isUnnamed || !isRows : !sink.isRejects()) {
                 throw new JobDefinitionException("the output is a table, so " + sink.callSite() + " cannot write to"
                         + " it: end the job with one write(Parquet.output()), or write_parquet() in Python, without a"

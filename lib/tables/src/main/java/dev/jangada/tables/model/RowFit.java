@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Fits the rows of a job to the columns of a table that exists. Columns are matched by name, as for reading. A pair of
@@ -41,6 +42,22 @@ public final class RowFit {
      */
     public static Shape.Struct of(Shape.Struct rows, Shape.Struct columns, String table) {
         return new RowFit(table).struct("", rows, columns);
+    }
+
+    /**
+     * Returns whether rows of single values fit as they are.
+     *
+     * @param fitted what {@link #of} has returned for the rows
+     */
+    public static boolean keepsAll(Shape.Struct rows, Shape.Struct fitted) {
+        return rows.accessor() == fitted.accessor()
+                && IntStream.range(0, rows.fields().size())
+                        .allMatch(i -> rows.fields().get(i).shape().content() instanceof Shape.Scalar own
+                                && fitted.fields().get(i).shape().content() instanceof Shape.Scalar column
+                                && column.form().isEmpty()
+                                && (column.kind() != Primitive.DECIMAL
+                                        || column.precision() == 0
+                                        || (column.precision() == own.precision() && column.scale() == own.scale())));
     }
 
     private Shape.Struct struct(String path, Shape.Struct given, Shape.Struct wanted) {

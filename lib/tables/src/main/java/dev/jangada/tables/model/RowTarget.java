@@ -6,6 +6,8 @@ import dev.jangada.common.type.ExternalRows;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Decides how the rows of a job are written for an external table. Implementations are immutable. */
 public interface RowTarget extends ExternalRows {
@@ -36,5 +38,17 @@ public interface RowTarget extends ExternalRows {
         }
 
         WriteFormat.Writer<Object> open(OutputStream part) throws IOException;
+
+        /** Returns how another writer can make a part, if the table takes all values without a conversion or a check. */
+        Optional<Layout> layout();
+    }
+
+    /** The file of a part. Its columns are in the order of the rows. */
+    sealed interface Layout {
+        /** A Parquet file with these names and field ids, and these entries in its footer. */
+        record Parquet(List<String> columns, List<Integer> ids, Map<String, String> entries) implements Layout {}
+
+        /** A first line, and then the text format of PostgreSQL's {@code COPY}. */
+        record CopyText(String firstLine) implements Layout {}
     }
 }

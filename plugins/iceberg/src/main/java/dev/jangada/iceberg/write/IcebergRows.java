@@ -16,10 +16,12 @@ import dev.jangada.tables.parquet.ParquetRowWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.PartitionSpecParser;
@@ -75,7 +77,7 @@ record IcebergRows(String table, Optional<PartitionSpec> layout, List<String> na
         Shape.Struct rows = RowFit.of(given, (Shape.Struct) IcebergTypes.shape(schema.asStruct(), false, ""), table);
         List<Integer> ids = new ArrayList<>();
         addIds(rows, schema.asStruct(), ids);
-        return new DataFileEncoding(partitions, rows, ids);
+        return new DataFileEncoding(partitions, rows, ids, RowFit.keepsAll(given, rows));
     }
 
     private void addIds(Shape shape, Type type, List<Integer> ids) {
@@ -118,13 +120,15 @@ record IcebergRows(String table, Optional<PartitionSpec> layout, List<String> na
         private final Partitions partitions;
         private final Shape.Struct rows;
         private final List<Integer> ids;
+        private final boolean keepsValues;
         private final Function<Object, List<@Nullable Object>> partitionOf;
         private final List<List<@Nullable Object>> allowed;
 
         /** Rows of one partition mostly follow each other. */
         private volatile Map.Entry<List<@Nullable Object>, String> last = Map.entry(List.of(), "");
 
-        DataFileEncoding(Partitions partitions, Shape.Struct rows, List<Integer> ids) {
+        DataFileEncoding(Partitions partitions, Shape.Struct rows, List<Integer> ids, boolean keepsValues) {
+            this.keepsValues = keepsValues;
             this.partitions = partitions;
             this.rows = rows;
             this.ids = ids;
@@ -157,15 +161,28 @@ record IcebergRows(String table, Optional<PartitionSpec> layout, List<String> na
             return known.getValue();
         }
 
+        private Map<String, String> entries() {
+            return new TreeMap<>(Map.of(
+                    SCHEMA_KEY, SchemaParser.toJson(partitions.spec().schema()),
+                    SPEC_KEY, PartitionSpecParser.toJson(partitions.spec())));
+        }
+
+        @Override
+        public Optional<Layout> layout() {
+            if (!keepsValues || partitions.spec().isPartitioned()) {
+                return Optional.empty();
+            }
+            Map<String, String> entries = entries();
+            entries.put(
+                    PARTITION_KEY,
+                    encode(Collections.nCopies(partitions.spec().fields().size(), null)));
+            return Optional.of(new Layout.Parquet(
+                    rows.fields().stream().map(Shape.Field::column).toList(), ids, entries));
+        }
+
         @Override
         public WriteFormat.Writer<Object> open(OutputStream part) throws IOException {
-            ParquetRowWriter file = new ParquetRowWriter(
-                    part,
-                    rows,
-                    BlockCodec.ZSTD,
-                    Map.of(
-                            SCHEMA_KEY, SchemaParser.toJson(partitions.spec().schema()),
-                            SPEC_KEY, PartitionSpecParser.toJson(partitions.spec())));
+            ParquetRowWriter file = new ParquetRowWriter(part, rows, BlockCodec.ZSTD, entries());
             file.setFieldIds(ids);
             return new WriteFormat.Writer<>() {
                 private boolean hasRows;

@@ -7,6 +7,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.common.type.DynamicType;
 import dev.jangada.common.type.ExternalRows;
 import dev.jangada.planner.DataSetTypes;
 import dev.jangada.planner.graph.StatedCode;
@@ -16,6 +17,7 @@ import dev.jangada.sql.job.Query;
 import dev.jangada.sql.result.FileResult;
 import dev.jangada.sql.result.PrintedResult;
 import dev.jangada.sql.result.RecordResult;
+import dev.jangada.sql.result.TargetResult;
 import dev.jangada.tables.Csv;
 import dev.jangada.tables.Json;
 import dev.jangada.tables.Parquet;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -92,14 +95,19 @@ public final class SqlJob implements JobDefinition, StatedCode {
         code.keySet()
                 .removeIf(name ->
                         name.matches("query(:.*)?|tables|memory|broadcast-limit") || name.startsWith(Query.PARAMETER));
+        Optional<ExternalRows> table = DataSetTypes.outputTable(job);
         CallSite.withCode(
                 code.toString(),
                 () -> CallSite.as("query", "", () -> {
                     if (arguments.contains("max-rows")) {
                         print(job, query, new PrintedResult(arguments.intValue("max-rows", 1, 1, 100_000)));
                     } else if (arguments.contains("partition-by")
-                            || DataSetTypes.outputTable(job).isPresent()) {
+                            || (table.isPresent() && arguments.contains(REPLACED))
+                            || (table.orElse(null) instanceof RowTarget target && target.isPartitioned(List.of()))) {
                         writePartitions(job, query, arguments, writing);
+                    } else if (table.isPresent()) {
+                        TargetResult parts = new TargetResult(table.get());
+                        Queries.result(job, query, List.of(), parts, Type.TEXT).write(parts);
                     } else {
                         FileResult files = new FileResult(arguments.string("format", "parquet"), writing);
                         Queries.result(job, query, List.of(), files, Type.TEXT).write(files);
@@ -162,7 +170,8 @@ public final class SqlJob implements JobDefinition, StatedCode {
                 var unused = target.encoding(columns, partitions);
             }
         });
-        Queries.result(job, query, List.of(), result, rows.type())
-                .write(output.partitionedBy(partitions.toArray(String[]::new)));
+        DynamicType<Row> type = (DynamicType<Row>) rows.type();
+        Queries.result(job, query, List.of(), result, type)
+                .write(type.uniform(output.partitionedBy(partitions.toArray(String[]::new))));
     }
 }

@@ -21,9 +21,6 @@ import dev.jangada.tables.csv.SpreadsheetText;
 import dev.jangada.tables.model.DetectedValues;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -34,8 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Lets DuckDB write each part of the output. A record has the number of rows that it adds, in eight bytes, and the next
- * bytes of the part. With the number -1, it has the text of the {@link RecordedTypes} instead.
+ * Lets DuckDB write each part of the output, and emits its {@link PartBlocks}.
  *
  * @param id parquet, csv or json
  * @param options the further options of DuckDB's writer, as SQL by their names, and {@link #SPREADSHEET}
@@ -44,8 +40,6 @@ public record FileResult(String id, SortedMap<String, String> options, Guesses g
         implements ResultSink, WriteFormat<Utf8> {
     /** A text that may be read back as a number, a date or a truth value; see {@link DetectedValues}. */
     private static final String LOOKS_TYPED = "'(?i)^\\s*([-.0-9]|(true|false|nan|inf|infinity)\\s*$)'";
-
-    private static final long TYPES = -1;
 
     /** Our own option, for CSV that a person opens. */
     public static final String SPREADSHEET = "spreadsheet";
@@ -152,24 +146,15 @@ public record FileResult(String id, SortedMap<String, String> options, Guesses g
         if (rows == 0 && guesses.lacksTypes() && isParquet()) {
             return 0; // Its schema would differ from that of the days with rows.
         } else if (!isParquet()) {
-            byte[] text = recordedTypes(duck, columns).text().getBytes(StandardCharsets.US_ASCII);
-            task.emit(Utf8.wrap(ByteBuffer.allocate(Long.BYTES + text.length)
-                    .putLong(TYPES)
-                    .put(text)
-                    .array()));
+            PartBlocks.emit(recordedTypes(duck, columns), task);
         }
-        ByteBuffer record = ByteBuffer.allocate(256 << 10).putLong(rows);
-        if (isForSpreadsheet()) {
-            record.put(SpreadsheetText.BYTE_ORDER_MARK.getBytes(StandardCharsets.UTF_8));
-        }
-        try (FileChannel in = FileChannel.open(file)) {
-            for (; in.read(record) > 0; record.clear().putLong(0)) {
-                if (id.equals("csv")) {
-                    checkText(record.array(), record.position());
-                }
-                task.emit(Utf8.wrap(record.array(), 0, record.position()));
+        String start = isForSpreadsheet() ? SpreadsheetText.BYTE_ORDER_MARK : "";
+        PartBlocks.emit(start, file, rows, block -> {
+            if (id.equals("csv")) {
+                checkText(block.bytes(), block.length());
             }
-        }
+            task.emit(block);
+        });
         return rows;
     }
 
@@ -223,31 +208,6 @@ public record FileResult(String id, SortedMap<String, String> options, Guesses g
 
     @Override
     public Writer<Utf8> open(OutputStream part, Type<Utf8> type) {
-        return new PartWriter(part, new RecordedTypes());
-    }
-
-    private record PartWriter(OutputStream part, RecordedTypes recordedTypes)
-            implements Writer<Utf8>, RecordedTypes.Source {
-        private static long number(Utf8 record) {
-            return ByteBuffer.wrap(record.bytes()).getLong(record.offset());
-        }
-
-        @Override
-        public void write(Utf8 record) throws IOException {
-            int start = record.offset() + Long.BYTES;
-            int length = record.length() - Long.BYTES;
-            if (number(record) == TYPES) {
-                recordedTypes.addAll(new String(record.bytes(), start, length, StandardCharsets.US_ASCII)
-                        .lines()
-                        .toList());
-            } else {
-                part.write(record.bytes(), start, length);
-            }
-        }
-
-        @Override
-        public long rows(Utf8 record) {
-            return Math.max(0, number(record));
-        }
+        return new PartBlocks(part);
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.sql.result;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.staged.StageContext;
 import dev.jangada.api.staged.StageTask;
 import dev.jangada.sql.duck.Column;
 import dev.jangada.sql.duck.Duck;
@@ -43,6 +44,11 @@ public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesse
 
     @Override
     public void check(Duck duck, List<Column> columns) throws IOException {
+        check.accept(shape(duck, columns));
+    }
+
+    /** Returns the shape of the rows, and refuses columns that the format cannot read. */
+    Shape.Struct shape(Duck duck, List<Column> columns) throws IOException {
         Column.checkExport(
                 columns.stream().filter(column -> !isDuration(column)).toList());
         Path file = duck.newFile();
@@ -50,18 +56,23 @@ public record RecordResult(ReadFormat<?> format, boolean hasTags, Guesses guesse
         try (FileChannel in = FileChannel.open(file);
                 ReadFormat.Reader<?> reader = format.open(new ChannelRange(NAME, in))) {
             reader.next();
-            check.accept(ParquetFormat.INSTANCE.describe(new ChannelRange(NAME, in)));
+            return ParquetFormat.INSTANCE.describe(new ChannelRange(NAME, in));
         }
     }
 
     @Override
     public long write(Duck duck, String query, List<Column> columns, StageTask task) throws Exception {
+        return read(duck, query, columns, task::emit);
+    }
+
+    /** Runs a query, passes on its records, and returns their number. */
+    long read(Duck duck, String query, List<Column> columns, StageContext.Visitor<Object> out) throws Exception {
         Path file = duck.newFile();
         long rows = copy(duck, query, columns, file);
         try (FileChannel in = FileChannel.open(file);
                 ReadFormat.Reader<?> reader = format.open(new ChannelRange(NAME, in))) {
             while (reader.next()) {
-                task.emit(reader.record());
+                out.visit(reader.record());
             }
         } catch (BadRecordException e) {
             throw new FormatException("a row of the query does not fit its record: " + e.getMessage(), e);

@@ -20,12 +20,17 @@ import dev.jangada.tables.TableOutput;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.io.CloseableIterable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +105,34 @@ class IcebergWriteIT {
         jobs.run(load(table, "7,2026-03-03T00:00:00Z,BR,7.25").overwrite());
         assertThat(jobs.rows(table))
                 .containsExactly("{'id':7,'soldAt':'2026-03-03T00:00:00Z','country':'BR','amount':7.25}");
+    }
+
+    /** A SMALLINT needs a conversion, so the second job takes the writer of Java. */
+    @Test
+    void queryWritesTheSameValuesAndBoundsWithEitherWriter() throws IOException {
+        String table = "iceberg://rest/db/plain";
+        String converted = EmbeddedJobs.PLAIN_VALUES.replace("SELECT *", "SELECT * REPLACE (id::SMALLINT AS id)");
+        jobs.run(EmbeddedJobs.sql(EmbeddedJobs.PLAIN_VALUES, "").output(table));
+        List<String> rows = jobs.rows(table);
+        DataFile plain = onlyFile("plain");
+        assertThat(Files.readString(Path.of(plain.location().replaceFirst("^file:", "")), StandardCharsets.ISO_8859_1))
+                .contains("DuckDB");
+
+        jobs.run(EmbeddedJobs.sql(converted, "").output(table).overwrite());
+
+        assertThat(jobs.rows(table)).hasSize(5).isEqualTo(rows);
+        assertThat(onlyFile("plain"))
+                .returns(plain.lowerBounds(), DataFile::lowerBounds)
+                .returns(plain.upperBounds(), DataFile::upperBounds)
+                .returns(plain.nullValueCounts(), DataFile::nullValueCounts);
+    }
+
+    private static DataFile onlyFile(String table) throws IOException {
+        try (CloseableIterable<FileScanTask> files =
+                catalogs.load(table).newScan().includeColumnStats().planFiles()) {
+            assertThat(files).hasSize(1);
+            return files.iterator().next().file();
+        }
     }
 
     @Test

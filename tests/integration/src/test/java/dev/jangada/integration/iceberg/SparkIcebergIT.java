@@ -62,6 +62,10 @@ class SparkIcebergIT {
                 copy(name, name + "_own", "--replace-partitions")
                 for condition in "true", "id = 200", "label = 'né3' AND at < TIMESTAMP '1970-01-01 00:00:00Z'", "label IS NULL", "price > 90":
                     assert rows(name, condition) == rows(name + "_new", condition) == rows(name + "_own", condition) != [], condition
+            spark.sql("CREATE TABLE local.db.flat AS SELECT id, label, at, local, day, CAST(price AS decimal(9, 2)) price, ratio FROM local.db.v2")
+            copy("flat", "flat_new")
+            for condition in "true", "id = 200", "label = 'né3'", "price > 90":
+                assert rows("flat", condition) == rows("flat_new", condition) != [], condition
             """;
 
     @RegisterExtension

@@ -111,6 +111,22 @@ class JdbcJobsIT {
                 .containsExactly("3");
     }
 
+    /** A SMALLINT needs a conversion, so the second load takes the writer of Java. */
+    @Test
+    void queryLoadsTheSameValuesWithEitherWriter() throws SQLException {
+        postgres.execute("""
+                CREATE TABLE plain (moment timestamptz, id int, yes bool, big int8, single real, wide float8,
+                    price numeric(7, 2), "The ""name'" text, day date, local timestamp);
+                CREATE TABLE converted (LIKE plain)""");
+        String converted = EmbeddedJobs.PLAIN_VALUES.replace("SELECT *", "SELECT * REPLACE (id::SMALLINT AS id)");
+        jobs.run(EmbeddedJobs.sql(EmbeddedJobs.PLAIN_VALUES, "").output(postgres.at("/plain?append")));
+        jobs.run(EmbeddedJobs.sql(converted, "").output(postgres.at("/converted?append")));
+
+        assertThat(postgres.execute("SELECT plain::text FROM plain ORDER BY id"))
+                .hasSize(5)
+                .isEqualTo(postgres.execute("SELECT converted::text FROM converted ORDER BY id"));
+    }
+
     @Test
     void loadsAppendUpsertAndReplace() throws Exception {
         postgres.execute(

@@ -25,6 +25,18 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Runs jobs on external tables in this JVM. */
 public final class EmbeddedJobs implements BeforeAllCallback, AfterAllCallback {
+    /** Has edge values of each type that DuckDB writes to a table itself. */
+    public static final String PLAIN_VALUES = """
+            SELECT * FROM (VALUES
+                (1, true, -9223372036854775807, 0.1::REAL, 1e-300::DOUBLE, -12345.67::DECIMAL(7, 2),
+                 '"a,' || chr(9) || chr(10) || chr(13) || 'ç', DATE '0044-03-15 (BC)',
+                 TIMESTAMP '12026-01-01 00:00:00.000001', TIMESTAMPTZ '1890-01-01 00:00:00+05'),
+                (2, false, 0, 'NaN', '-Infinity', 0.00, '\\N', '1500-01-01', '0044-03-15 (BC) 12:00:00', '0044-03-15 (BC) 12:00:00+00'),
+                (3, true, 1, '3e38', 1.7e308, 1.00, '', '2026-03-01', '2026-03-29 02:30:00', '2026-03-29 02:30:00.5+00'),
+                (4, true, 1, '0', 0, 1.00, repeat('é\\.', 10), NULL, NULL, NULL),
+                (5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL)
+            ) v(id, yes, big, single, wide, price, "The ""name'", day, local, moment)""";
+
     private final Path directory =
             Path.of("target", "jobs-" + UUID.randomUUID()).toAbsolutePath();
     private @Nullable Jangada jangada;
