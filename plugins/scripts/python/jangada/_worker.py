@@ -17,11 +17,14 @@ from typing import Any, Iterator, Sequence
 from . import _forks, _package
 from ._code import _restore
 from ._errors import DefinitionError, TooManyErrors, describe
-from ._operators import _reads, _task
+from ._operators import _profile, _reads, _task
 
 _MAX_BATCH_RECORDS = 1000
 _MAX_BATCH_BYTES = 256 << 10
 _MAX_MESSAGE_LENGTH = 1000
+_SAMPLE_SECONDS = 0.1
+_SAMPLES_PER_REPORT = 5
+_REPORTED_LINES = 3
 #: The fcntl F_SETPIPE_SZ of Linux, and its usual limit. Larger pipes save most switches between the processes.
 _PIPE_SIZE = 1031, 1 << 20
 
@@ -115,15 +118,21 @@ class _Engine:
         return count + len(batch)
 
 
-def _report_progress() -> None:
-    """Tells the engine that slow functions are advancing, so that the attempt does not time out within a batch."""
-    seen = None
-    while True:
-        time.sleep(0.5)
+def _watch() -> None:
+    """Samples the job's lines, and tells the engine that slow functions advance, so that they do not time out."""
+    seen, before = None, time.monotonic()
+    for sample in itertools.count():
+        time.sleep(_SAMPLE_SECONDS)
         with _reporting:
-            if _task.is_running() and _task.current().progress() != seen:
-                seen = _task.current().progress()
-                os.write(2, b"\nreporter:status:\n")
+            now = time.monotonic()
+            if _task.is_running():
+                task, line = _task.current(), _profile.current_line()
+                if line:
+                    task.line_millis[line] += round(1000 * (now - before))
+                if sample % _SAMPLES_PER_REPORT == 0 and task.progress() != seen:
+                    seen = task.progress()
+                    os.write(2, b"\nreporter:status:\n")
+            before = now
 
 
 #: An idle process must be silent.
@@ -229,8 +238,7 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
         text = f"the job's code called sys.exit({error.code!r}), which would cut off the output"
     users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
     if users:
-        source, line = users[-1].filename, users[-1].lineno
-        text += f", at {'cell' if 'ipykernel' in source else os.path.basename(source)}:{line}"
+        text += f", at {_profile.line_name(users[-1].filename, users[-1].lineno)}"
     if hasattr(error, "_jangada_subject"):
         text += f", on {error._jangada_subject}"
     elif hasattr(error, "_jangada_reads_ahead"):
@@ -288,7 +296,7 @@ def _dependencies(reads: _reads.Reads, task: _task.Task, cache: str, call: dict)
 def main(settings: dict) -> int:
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore
     engine = _Engine()
-    threading.Thread(target=_report_progress, daemon=True).start()
+    threading.Thread(target=_watch, daemon=True).start()
     instances: dict = {}
     job = None
     outside = _reads.Reads(os.getcwd(), settings["is_packed"])
@@ -335,6 +343,7 @@ def main(settings: dict) -> int:
             last = _failure(error, task, reads)
         with _reporting:
             _task.enter(None)
+        last["lines"] = dict(task.line_millis.most_common(_REPORTED_LINES))
         for stream in (sys.stdout, sys.stderr):
             stream.flush()
         os.write(2, b"\nreporter:idle\n")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import operator
 import threading
@@ -38,6 +39,7 @@ class Task:
     Attributes:
         instances: The objects of the classes of ``map_batches``. They outlive the task.
         rejects: The skipped records that have not been sent yet, as pairs of a label and a description.
+        line_millis: The sampled time in each line of the job's own code.
         ticks: Changes whenever a function makes progress without taking a record.
         file: The file from which the current records come.
         first_row: The index in that file of the first row of the current Arrow table.
@@ -59,6 +61,7 @@ class Task:
         self.store = store
         self.instances = instances
         self.counters: dict[str, int] = {}
+        self.line_millis: collections.Counter[str] = collections.Counter()
         self.rejects: list[tuple[Any, dict]] = []
         self.reads: Reads | None = None
         self.has_failed_calls = False

@@ -11,6 +11,7 @@ import { Failure, failureOf } from './failure.js';
 import { JobProgress, Labels, Progress } from './jobs.js';
 import { Logs } from './logs.js';
 import { Profile, Threads } from './profile.js';
+import { Runs } from './runs.js';
 import { Graph, Iterations, Step, StepTable, WorkerShares } from './steps.js';
 import { Timeline } from './timeline.js';
 import { Totals } from './totals.js';
@@ -146,6 +147,7 @@ function Overview({ job, explained, filters }) {
       <${Timeline} rows=${rows ?? NONE} workers=${workers} explained=${explained} zoom=${filters.zoom} />
     </section>
     <${Findings} of=${explained} />
+    <${Runs} of=${explained.comparison} />
     <${Graph} job=${job} graph=${graph}>
       ${!job.finishedAtMillis && job.stages.length > 0 && html`<${Stages} job=${job} />`}
       ${graph && summaries && html`<${StepTable} job=${job} graph=${graph} summaries=${summaries} />`}

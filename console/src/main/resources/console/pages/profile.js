@@ -57,22 +57,23 @@ function Flames({ profile }) {
 export function FlameGraph({ job, entry, aside }) {
   const { data, error } = useGet(`jobs/${job.id}/profile`, { entry }, whileLive(job, 3));
   if (!data) return html`<${Card} title="Flame graph" aside=${aside}><${Waiting} error=${error} /><//>`;
-  const { profile, functions, gaps } = data;
+  const { profile, functions, taskMillis, gaps } = data;
   const total = profile.frames.reduce((sum, frame) => sum + (frame.depth ? 0 : frame.millis), 0);
   const source = profile.flightRecorderMillis
     ? `Java Flight Recorder sampled ${share(profile.flightRecorderMillis, total)} of it; the rest, which includes all waiting, is from thread stacks.`
     : 'It was sampled from thread stacks. Java Flight Recorder is more exact: it starts after a minute of task time on a worker, or at once with --flight-recorder.';
   return html`
     <${Card} title="Flame graph" aside=${aside}>
-      ${total > 0 ? html`
+      ${total + functions.length > 0 && html`
         <${Table} rows=${functions.slice(0, 5)} id=${(each) => each.name} none="No sample was taken in the job's own code." columns=${[
           ["slowest lines of the job's code", (each) => html`<code title=${each.name}>${withoutPackage(each.name)}</code>`, 'plain long'],
           ['time', (each) => duration(each.millis), 'number'],
-          ['share', (each) => html`<progress class="hot" value=${each.millis / total} aria-label="share of the time" />${share(each.millis, total)}`, 'plain bar'],
-        ]} />
+          ['share', (each) => html`<progress class="hot" value=${each.millis / taskMillis} aria-label="share of the time" />${share(each.millis, taskMillis)}`, 'plain bar'],
+        ]} />`}
+      ${total > 0 ? html`
         <${Flames} profile=${profile} />
         <p class="quiet">This covers ${duration(total)} of task time. ${source}</p>`
-        : html`<p class="quiet">There are no samples${job.finishedAtMillis ? ': the tasks ran for less than 50 ms, or their workers have restarted since' : ' yet'}.</p>`}
+        : html`<p class="quiet">There are no samples${functions.length ? ' for a graph' : ''}${job.finishedAtMillis ? ': the tasks ran for less than 50 ms, or their workers have restarted since' : ' yet'}.</p>`}
       <${Gaps} of=${gaps} />
     <//>`;
 }

@@ -101,24 +101,26 @@ final class JobInspection {
                 .filter(frame -> frame.getDepth() == 0)
                 .mapToLong(ProfileFrame::getMillis)
                 .sum();
-        if (total == 0) {
-            terminal.printMessage(
-                    "there are no samples: the tasks ran for less than 50 ms, or their workers have restarted");
-            return;
+        if (total > 0) {
+            terminal.out()
+                    .println(job + ": " + Format.duration(Duration.ofMillis(total)) + " of task time, "
+                            + Format.percent((double) response.getProfile().getFlightRecorderMillis() / total)
+                            + " of it sampled by Java Flight Recorder");
         }
-        terminal.out()
-                .println(job + ": " + Format.duration(Duration.ofMillis(total)) + " of task time, "
-                        + Format.percent((double) response.getProfile().getFlightRecorderMillis() / total)
-                        + " of it sampled by Java Flight Recorder");
         if (response.getFunctionsCount() > 0) {
             Table table = new Table("SHARE#", "TIME#", "SLOWEST LINES OF THE JOB'S CODE");
             response.getFunctionsList()
                     .forEach(function -> table.row(
-                            Format.percent((double) function.getMillis() / total),
+                            Format.percent((double) function.getMillis() / response.getTaskMillis()),
                             Format.duration(Duration.ofMillis(function.getMillis())),
                             PrintableText.ofLine(function.getName())));
             terminal.out().println();
             table.print(terminal.out());
+        }
+        if (total == 0) {
+            terminal.printMessage("there are no samples" + (response.getFunctionsCount() > 0 ? " for a call tree" : "")
+                    + ": the tasks ran for less than 50 ms, or their workers have restarted");
+            return;
         }
         terminal.out().println();
         terminal.out().println("Call tree; * marks the job's code:");

@@ -5,6 +5,7 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
 import dev.jangada.cli.options.OutputOption;
+import dev.jangada.cli.render.ComparisonReport;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.JobReport;
 import dev.jangada.cli.render.StatusReport;
@@ -484,7 +485,8 @@ public final class JobsCommand {
     @Command(
             name = "explain",
             description =
-                    "Show why a job is waiting or how it ended, and the three findings that cost it the most time.")
+                    "Show why a job is waiting or how it ended, how it compares with its earlier runs, and the three findings"
+                            + " that cost it the most time.")
     void explain(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Option(
@@ -497,6 +499,9 @@ public final class JobsCommand {
             ExplainJobResponse response = cluster.explanation(job);
             output.print(terminal, response, () -> {
                 printSummary(response);
+                if (response.hasComparison()) {
+                    ComparisonReport.print(response.getComparison(), details, terminal.out());
+                }
                 if (details) {
                     printDetails(response);
                 } else {

@@ -2,6 +2,7 @@ package dev.jangada.console.query;
 
 import dev.jangada.common.DataSetNames;
 import dev.jangada.console.view.LogView;
+import dev.jangada.console.view.StepsView;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
@@ -12,6 +13,7 @@ import dev.jangada.core.plan.PlanSummary;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
@@ -32,6 +34,7 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.GetProfileRequest;
 import dev.jangada.protocol.v1.GetThreadDumpRequest;
+import dev.jangada.protocol.v1.HotFunction;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.ListDataSetsRequest;
@@ -39,6 +42,7 @@ import dev.jangada.protocol.v1.ListDataSetsResponse;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.PreviewDataSetRequest;
 import dev.jangada.protocol.v1.PreviewResponse;
+import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileQuery;
 import dev.jangada.protocol.v1.ProfileResponse;
 import dev.jangada.protocol.v1.ResponseHeader;
@@ -84,12 +88,18 @@ final class Inspections {
 
     /** The workers that may have a profile, those that ran tasks of the job, and those that joined again since. */
     private record ProfileSearch(
-            Set<String> asked, Set<String> known, Set<String> rejoined, String incarnation, ResponseHeader header) {}
+            Set<String> asked,
+            Set<String> known,
+            Set<String> rejoined,
+            List<SlowLine> kept,
+            long keptMillis,
+            String incarnation,
+            ResponseHeader header) {}
 
     CompletableFuture<ProfileResponse> profile(GetProfileRequest request) throws MalformedMessageException {
         JobId id = IdCodec.step(request.getJob()).job();
         Optional<Identity> caller = Authorization.caller();
-        return queries.read(request.getHeader(), at -> search(at.ownJob(id, caller), at))
+        return queries.read(request.getHeader(), at -> search(at.ownJob(id, caller), request.getEntry() == 0, at))
                 .thenCompose(search -> {
                     ProfileQuery.Builder query = ProfileQuery.newBuilder()
                             .setJob(id.value())
@@ -102,7 +112,7 @@ final class Inspections {
                 });
     }
 
-    private static ProfileSearch search(Job job, StateQueries.ReadContext at) {
+    private static ProfileSearch search(Job job, boolean isWholeJob, StateQueries.ReadContext at) {
         Set<String> known = new TreeSet<>();
         Set<String> rejoined = new TreeSet<>();
         Map<String, Long> joinedMillis = new HashMap<>();
@@ -123,7 +133,14 @@ final class Inspections {
                 .distinct()
                 .limit(MAX_WORKERS)
                 .collect(Collectors.toSet());
-        return new ProfileSearch(asked, known, rejoined, job.incarnation(), at.header());
+        return new ProfileSearch(
+                asked,
+                known,
+                rejoined,
+                isWholeJob ? job.slowLines() : List.of(),
+                new StepsView(job, at.nowMillis()).taskMillis(),
+                job.incarnation(),
+                at.header());
     }
 
     private static Stream<String> attachedWorkers(StateQueries.ReadContext at) {
@@ -135,14 +152,25 @@ final class Inspections {
     private static ProfileResponse merge(ProfileSearch search, Map<String, InspectionAnswer> answers) {
         CallTree tree = new CallTree();
         answers.values().forEach(answer -> tree.add(answer.getProfile()));
-        ProfileResponse.Builder response = ProfileResponse.newBuilder()
-                .setHeader(search.header())
-                .setProfile(tree.toProfile(MAX_FRAMES))
-                .addAllFunctions(tree.hotFunctions(MAX_FUNCTIONS));
+        ProfileResponse.Builder response =
+                ProfileResponse.newBuilder().setHeader(search.header()).setProfile(tree.toProfile(MAX_FRAMES));
         List<String> silent = search.known().stream()
                 .filter(worker ->
                         !answers.containsKey(worker) || search.rejoined().contains(worker))
                 .toList();
+        List<HotFunction> sampled = tree.hotFunctions(MAX_FUNCTIONS);
+        if (search.kept().isEmpty() || (silent.isEmpty() && !sampled.isEmpty())) {
+            response.addAllFunctions(sampled)
+                    .setTaskMillis(response.getProfile().getFramesList().stream()
+                            .filter(frame -> frame.getDepth() == 0)
+                            .mapToLong(ProfileFrame::getMillis)
+                            .sum());
+        } else { // The masters' lines survive a restart, and include those of Python.
+            response.setTaskMillis(search.keptMillis());
+            search.kept()
+                    .forEach(line ->
+                            response.addFunctionsBuilder().setName(line.line()).setMillis(line.millis()));
+        }
         if (!silent.isEmpty()) {
             response.addGaps("The samples of " + Phrases.and(silent)
                     + " may be missing, because a worker loses them when it stops.");

@@ -6,6 +6,7 @@ import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepSampler;
 import dev.jangada.core.summary.AttemptSpan;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
@@ -35,6 +36,7 @@ public final class StepsView {
     private static final long MIN_MILLIS = 2_000;
 
     private static final double MIN_SHARE = 0.2;
+    private static final double MIN_LINE_SHARE = 0.4;
 
     private final Job job;
     private final long nowMillis;
@@ -181,7 +183,8 @@ public final class StepsView {
                         "No task ran for " + Phrases.duration(millis) + " of the job's "
                                 + Phrases.duration(elapsedMillis()) + ": it waited for slots, JVMs or the masters"
                                 + (isCalm ? "." : ", or after a failure or a pause."))));
-        slowestStep().ifPresent(findings::add);
+        // A step is named after its main operator, which need not be its slow function.
+        slowestLine().or(this::slowestStep).ifPresent(findings::add);
         new WorkerShares(details)
                 .findings()
                 .forEach(slow -> findings.add(new Finding(delay(slow.costMillis()), slow.text())));
@@ -202,6 +205,25 @@ public final class StepsView {
                 .flatMap(step -> step.stages().stream())
                 .mapToLong(stage -> stage.of(measure).sum())
                 .sum();
+    }
+
+    /** Returns the time of the finished tasks, of which that of the job's slow lines is a part. */
+    public long taskMillis() {
+        return Math.max(
+                Math.max(job.taken().work().runMillis(), total(details, StageSummary.Measure.RUN_MILLIS)),
+                job.slowLines().stream().mapToLong(SlowLine::millis).sum());
+    }
+
+    private Optional<Finding> slowestLine() {
+        long all = taskMillis();
+        return job.slowLines().stream()
+                .findFirst()
+                .filter(line -> line.millis() >= MIN_LINE_SHARE * all && isNotable(delay(line.millis())))
+                .map(line -> new Finding(
+                        delay(line.millis()),
+                        "The slowest line is " + line.line() + ": tasks ran or waited there for "
+                                + Phrases.duration(line.millis()) + ", which is " + Phrases.percent(line.millis(), all)
+                                + " of their time."));
     }
 
     private Optional<Finding> slowestStep() {

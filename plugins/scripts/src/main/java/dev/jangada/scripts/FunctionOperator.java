@@ -11,6 +11,7 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.common.CacheReport;
+import dev.jangada.common.LineTimes;
 import dev.jangada.pipe.CommandException;
 import dev.jangada.pipe.CommandScope;
 import dev.jangada.pipe.ForkServer;
@@ -220,6 +221,10 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
                 .map(JsonValue::members)
                 .orElse(Map.of())
                 .forEach((name, amount) -> out.context().count(name, PlanNode.integer(amount)));
+        last.find("lines")
+                .map(JsonValue::members)
+                .orElse(Map.of())
+                .forEach((line, millis) -> LineTimes.current().add(line, PlanNode.integer(millis)));
         addDependencies(last);
         isReusable = last.flag("reusable");
         isShared = last.flag("shared");

@@ -7,6 +7,7 @@ import dev.jangada.core.report.AttemptStatistics;
 import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.report.TaskUsage;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.HotKey;
 import dev.jangada.protocol.v1.IntermediateOutcome;
@@ -14,6 +15,7 @@ import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.protocol.v1.StepPlan;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -117,6 +119,12 @@ public final class AttemptCodec {
                 .setDiskMillis(usage.diskMillis())
                 .setResultRecords(usage.resultRecords())
                 .build();
+    }
+
+    public static List<SlowLine> slowLines(List<dev.jangada.protocol.v1.SlowLine> lines) {
+        return lines.stream()
+                .map(each -> new SlowLine(each.getLine(), each.getMillis()))
+                .toList();
     }
 
     /** The fields in which a message stores {@link AttemptStatistics}. The hot key is empty if there was none. */

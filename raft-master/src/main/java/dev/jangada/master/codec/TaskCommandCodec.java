@@ -57,6 +57,9 @@ final class TaskCommandCodec {
                 .setWorker(IdCodec.encode(command.worker()))
                 .setResult(AttemptCodec.encode(command.result()))
                 .setRunMillis(statistics.runMillis());
+        command.slowLines()
+                .forEach(line ->
+                        message.addSlowLinesBuilder().setLine(line.line()).setMillis(line.millis()));
         if (!statistics.hotKey().isEmpty()) {
             message.getHotKeyBuilder().setKey(statistics.hotKey()).setValues(statistics.hotKeyValues());
         }
@@ -71,6 +74,7 @@ final class TaskCommandCodec {
                 IdCodec.decode(message.getAttempt()),
                 IdCodec.decode(message.getWorker()),
                 AttemptCodec.decode(message.getResult()),
-                new AttemptCodec.Statistics(message.getRunMillis(), message.getHotKey(), message.getUsage()).decode());
+                new AttemptCodec.Statistics(message.getRunMillis(), message.getHotKey(), message.getUsage()).decode(),
+                AttemptCodec.slowLines(message.getSlowLinesList()));
     }
 }

@@ -65,7 +65,7 @@ final class AffectedEntities {
             case Event.PriorityChanged it -> jobs.add(it.job());
             case Event.OfSuspension it -> moved(it.job());
             // Workers and watches are done with a job that has ended.
-            case Event.JobSummarized _ -> {}
+            case Event.JobSummarized _, Event.TimeUseMeasured _, Event.LinesSampled _ -> {}
             // This affects no worker and no job.
             case Event.TimeRecorded _ -> {}
             case Event.JobForgotten it -> moved(it.job());

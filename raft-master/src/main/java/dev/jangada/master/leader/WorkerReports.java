@@ -14,6 +14,7 @@ import dev.jangada.core.plan.StoredSplit;
 import dev.jangada.core.report.Failure;
 import dev.jangada.core.report.FetchErrorKind;
 import dev.jangada.core.report.UploadResult;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
@@ -226,7 +227,8 @@ final class WorkerReports {
                                         outcome.getRunMillis(),
                                         outcome.getCommitted().getHotKey(),
                                         outcome.getUsage())
-                                .decode());
+                                .decode(),
+                        SlowLine.within(AttemptCodec.slowLines(outcome.getSlowLinesList()), outcome.getRunMillis()));
             case FAILED ->
                 health.judge(
                         new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed())),

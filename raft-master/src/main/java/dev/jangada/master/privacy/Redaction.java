@@ -55,7 +55,10 @@ public final class Redaction {
         }
         return switch (message) {
             case JobInfo job -> unlessOwn(caller.owns(job.getSubmitter()), job);
-            case ExplainJobResponse it -> unlessOwn(caller.owns(it.getJob().getSubmitter()), it);
+            case ExplainJobResponse it ->
+                caller.owns(it.getJob().getSubmitter())
+                        ? it
+                        : publicPart(it.toBuilder().clearComparison().build());
             case ListAttemptsResponse _, JobGraphResponse _, ListStepsResponse _, StepResponse _ ->
                 unlessOwn(owns(requestedJob), message);
             case EventInfo event -> unlessOwn(maySee(event), event);

@@ -11,7 +11,6 @@ import dev.jangada.core.state.StepSampler;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.master.text.CauseText;
 import dev.jangada.protocol.v1.StepsInfo;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,16 +88,7 @@ public final class StepViews {
 
     /** Returns the numbers of the summarized steps whose place a later step has taken, after a rollback or a resume. */
     public static Set<Integer> undoneSteps(Job job) {
-        Set<Integer> undone = new HashSet<>();
-        List<StepSummary> ended = job.summaries().steps();
-        int earliestLater = job.state().isWorking() ? job.position() : Integer.MAX_VALUE;
-        for (int i = ended.size() - 1; i >= 0; i--) {
-            if (ended.get(i).position() >= earliestLater) {
-                undone.add(ended.get(i).number());
-            }
-            earliestLater = Math.min(earliestLater, ended.get(i).position());
-        }
-        return undone;
+        return job.summaries().undone(job.state().isWorking() ? job.position() : Integer.MAX_VALUE);
     }
 
     /** Returns whether a loop stopped at its maximum number of iterations without converging. */

@@ -1,6 +1,7 @@
 package dev.jangada.worker.executor;
 
 import dev.jangada.common.DaemonThreads;
+import dev.jangada.common.LineTimes;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -273,8 +274,14 @@ public final class InProcessExecutor implements Executor {
         }
 
         private Outcome runAttempt() {
-            try (Profiler.Watch watch = profiler.watch(job.description(), attempt)) {
-                return new AttemptRunner(job, assignment, control, listener).run(preparation);
+            try (LineTimes lines = LineTimes.current();
+                    Profiler.Watch watch = profiler.watch(job.description(), attempt)) {
+                Outcome.Builder outcome =
+                        new AttemptRunner(job, assignment, control, listener).run(preparation).toBuilder();
+                for (Map.Entry<String, Long> line : lines.slowest()) {
+                    outcome.addSlowLinesBuilder().setLine(line.getKey()).setMillis(line.getValue());
+                }
+                return outcome.build();
             }
         }
 

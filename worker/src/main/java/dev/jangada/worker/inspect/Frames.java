@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +21,41 @@ final class Frames {
     /** The JVM appends an address to the name of a hidden class. */
     private static final Pattern HIDDEN_SUFFIX = Pattern.compile("[/+.]0x[0-9a-f]+.*|\\.[0-9]+$");
 
+    /** The time in a call of the API counts for its caller. */
+    private static final Pattern ENGINE = Pattern.compile("dev\\.jangada\\.(?!api\\.)");
+
     private Frames() {}
 
     static boolean isUser(@Nullable String loader, String className) {
         return JOB_LOADER.equals(loader) || className.startsWith(BUILT_IN_JOBS);
+    }
+
+    /**
+     * Returns the line of the job's code that a thread is running or waiting in, or empty if the engine is at work. The
+     * job's jars also hold its libraries, so it is the innermost line of the organization whose function was called.
+     *
+     * @param stack the innermost frame first
+     */
+    static Optional<String> ownLine(List<StackTraceElement> stack) {
+        List<StackTraceElement> called = stack.stream()
+                .takeWhile(frame ->
+                        isUser(frame) || !ENGINE.matcher(frame.getClassName()).lookingAt())
+                .filter(frame -> isUser(frame) && frame.getFileName() != null && frame.getLineNumber() > 0)
+                .toList();
+        return called.stream()
+                .filter(frame -> organization(frame).equals(organization(called.getLast())))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
+    }
+
+    private static boolean isUser(StackTraceElement frame) {
+        return isUser(frame.getClassLoaderName(), frame.getClassName());
+    }
+
+    /** Returns the first two names of a frame's package. */
+    private static List<String> organization(StackTraceElement frame) {
+        List<String> names = List.of(frame.getClassName().split("\\.", -1));
+        return names.subList(0, Math.min(2, names.size() - 1));
     }
 
     /** Appends a frame to a stack, unless the JVM has generated its class. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.inspect;
 
+import dev.jangada.common.LineTimes;
 import dev.jangada.protocol.CallTree;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptProfile;
@@ -194,6 +195,7 @@ public final class Profiler implements AutoCloseable {
         private final long threadId = thread.threadId();
         private long cpuNanos = THREADS.getThreadCpuTime(threadId); // Owned by the sampling thread.
         private final long beganMillis = System.currentTimeMillis();
+        private final LineTimes lines = LineTimes.current();
         private final AttemptRef attempt;
         private final String job;
         private final int entry;
@@ -220,6 +222,7 @@ public final class Profiler implements AutoCloseable {
                 return;
             }
             List<StackTraceElement> trace = sampled.frames();
+            Frames.ownLine(trace).ifPresent(line -> lines.add(line, millis));
             List<CallTree.Frame> frames = new ArrayList<>(trace.size());
             for (StackTraceElement frame : trace) {
                 Frames.add(

@@ -33,9 +33,6 @@ import java.util.stream.Stream;
 
 /** Detects data skew and stragglers by comparing the finished tasks of a stage. */
 public final class Skew {
-    /** A task is an outlier if its value is at least this multiple of the median. */
-    private static final int FACTOR = 3;
-
     private static final long MIN_RECORDS = 1_000;
     private static final long MIN_MILLIS = 1_000;
 
@@ -77,7 +74,7 @@ public final class Skew {
         boolean isDelayedByHotKey() {
             return hasReportedHotKey()
                     && !splitsHotKeys
-                    && (isDominatedByOneKey(stage) || standsOut(records(), MIN_RECORDS));
+                    && (isDominatedByOneKey(stage) || records().hasOutlier(MIN_RECORDS));
         }
 
         TaskId id(AttemptSpan task) {
@@ -186,8 +183,8 @@ public final class Skew {
         Quantiles records = of.records();
         Quantiles millis = of.millis();
         AttemptStatistics hot = stage.largest().statistics();
-        boolean isSlow = standsOut(millis, MIN_SLOW_MILLIS);
-        boolean isLarge = standsOut(records, MIN_RECORDS) && (stage.kind() == TaskKind.REDUCE || isSlow);
+        boolean isSlow = millis.hasOutlier(MIN_SLOW_MILLIS);
+        boolean isLarge = records.hasOutlier(MIN_RECORDS) && (stage.kind() == TaskKind.REDUCE || isSlow);
         AttemptSpan outlier = isLarge ? stage.largest() : stage.slowest().get(0);
         String kind = stage.kind().name().toLowerCase(Locale.ROOT);
         String tasks = Phrases.number(stage.finished()) + " finished " + kind + " tasks";
@@ -232,9 +229,5 @@ public final class Skew {
                 .setSkewed(stage.finished() == 1 || isLarge || isSlow)
                 .setMessage(sentence)
                 .build());
-    }
-
-    private static boolean standsOut(Quantiles values, long minimum) {
-        return values.max() - values.median() >= minimum && values.max() / FACTOR >= values.median();
     }
 }

@@ -8,6 +8,7 @@ import dev.jangada.console.view.diagnosis.EngineNotices;
 import dev.jangada.console.view.diagnosis.JobDiagnosis;
 import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.diagnosis.WaitReasons;
+import dev.jangada.console.view.runs.RunHistory;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -74,6 +75,7 @@ public final class JobExplanation {
                 .limit(MINOR_FINDINGS_SHOWN)
                 .forEach(finding -> explanation.addMinorFindings(finding.text()));
         steps.waitingMillis().ifPresent(explanation::setWaitingMillis);
+        RunHistory.of(job, state).ifPresent(explanation::setComparison);
         return explanation
                 .setSummary(JobDiagnosis.of(job, state, soft, waiting))
                 .addAllDistributions(spreads)

@@ -22,7 +22,10 @@ import dev.jangada.core.report.UploadResult;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.spec.ResumeRequest;
+import dev.jangada.core.summary.SlowLine;
+import dev.jangada.core.summary.TimeUse;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request to change the cluster state. Commands are the entries of the Raft log and the only input of the core.
@@ -163,8 +166,22 @@ public sealed interface Command {
     }
 
     /** Reports that an attempt has succeeded. Sent by a worker. Only the first commit of a task is accepted. */
-    record CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result, AttemptStatistics statistics)
+    record CommitAttempt(
+            AttemptId attempt,
+            WorkerRef worker,
+            AttemptResult result,
+            AttemptStatistics statistics,
+            List<SlowLine> slowLines)
             implements Command {
+        public CommitAttempt {
+            slowLines = List.copyOf(slowLines);
+        }
+
+        /** Creates the command without lines. */
+        public CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result, AttemptStatistics statistics) {
+            this(attempt, worker, result, statistics, List.of());
+        }
+
         /** Creates the command without statistics. */
         public CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result) {
             this(attempt, worker, result, AttemptStatistics.NONE);
@@ -277,7 +294,12 @@ public sealed interface Command {
     record ForgetJob(JobId job) implements Command {}
 
     /** Drops the details of a finished job, and keeps its summary. Sent by the leader's retention policy. */
-    record SummarizeJob(JobId job) implements Command {}
+    record SummarizeJob(JobId job, Optional<TimeUse> timeUse) implements Command {
+        /** Creates the command for a job that later runs are not compared with. */
+        public SummarizeJob(JobId job) {
+            this(job, Optional.empty());
+        }
+    }
 
     /**
      * Advances the time of the state to that of this entry, and corrects the dates that are shown. Sent by the leader.

@@ -28,6 +28,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StateBytes;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.summary.SlowLine;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,12 @@ final class CommitDecisions {
                     return refusal.get();
                 }
             }
-            commitWinner(context, attempt, result, normalize(context, attempt, command.statistics()));
+            AttemptStatistics statistics = normalize(context, attempt, command.statistics());
+            commitWinner(context, attempt, result, statistics);
+            List<SlowLine> lines = SlowLine.within(command.slowLines(), statistics.runMillis());
+            if (!lines.isEmpty() && context.format() >= LogFormat.SECOND) {
+                context.emit(new Event.LinesSampled(step.job().id(), lines));
+            }
             advanceJob(context, step, command.attempt().task().kind(), result);
             return CommandContext.accepted();
         });

@@ -167,6 +167,9 @@ final class JobDecisions {
                 return CommandContext.refused(Refusal.WRONG_STATE, job + " is " + job.state() + ": it is still live");
             }
             if (!job.isSummarized()) {
+                command.timeUse()
+                        .filter(_ -> context.format() >= LogFormat.SECOND)
+                        .ifPresent(use -> context.emit(new Event.TimeUseMeasured(command.job(), use)));
                 context.emit(new Event.JobSummarized(command.job()));
             }
             return CommandContext.accepted();

@@ -34,6 +34,8 @@ import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.retry.RecordedFailure;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.spec.ResumeRequest;
+import dev.jangada.core.summary.SlowLine;
+import dev.jangada.core.summary.TimeUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -98,6 +100,12 @@ public sealed interface Event {
 
     /** The details of a finished job were dropped. */
     record JobSummarized(JobId job) implements Event {}
+
+    /** The leader has measured a job whose details are about to be dropped. */
+    record TimeUseMeasured(JobId job, TimeUse timeUse) implements Event {}
+
+    /** A committed attempt has spent time in these lines of its job's code. */
+    record LinesSampled(JobId job, List<SlowLine> lines) implements Event {}
 
     /** A job got a different priority. */
     record PriorityChanged(JobId job, Priority priority) implements Event {}

@@ -5,12 +5,14 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.TimeMeter;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -143,7 +145,8 @@ public record Retention(
             // A plan may have reserved the space of these tasks, and cannot wait for the least retention time.
             if (isOld || excess > 0 || (bytes > maxBytes && age > MIN_RETENTION_MILLIS)) {
                 excess -= job.reclaimableBytes();
-                commands.add(new Command.SummarizeJob(job.id()));
+                commands.add(new Command.SummarizeJob(
+                        job.id(), job.state() == JobState.SUCCEEDED ? TimeMeter.of(job) : Optional.empty()));
                 bytes -= bytesOf(job);
             }
             left--;

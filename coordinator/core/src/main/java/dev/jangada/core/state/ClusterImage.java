@@ -39,7 +39,9 @@ import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.retry.FetchFailure;
 import dev.jangada.core.retry.RetryRestrictions;
 import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.core.summary.StepSummaries;
+import dev.jangada.core.summary.TimeUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -132,8 +134,11 @@ public record ClusterImage(
             ResumeState resume,
             Optional<OutputTotals> summarized,
             Optional<UndoneImage> undone,
-            List<DeathsImage> deaths) {
+            List<DeathsImage> deaths,
+            List<SlowLine> slowLines,
+            Optional<TimeUse> timeUse) {
         public JobImage {
+            slowLines = List.copyOf(slowLines);
             deaths = List.copyOf(deaths);
             steps = List.copyOf(steps);
             stages = List.copyOf(stages);

@@ -73,6 +73,8 @@ final class EventApplier {
             case Event.JobStateChanged it -> jobStateChanged(it);
             case Event.OfSuspension it -> suspensionChanged(it);
             case Event.JobSummarized it -> jobSummarized(it);
+            case Event.TimeUseMeasured it -> job(it.job()).setTimeUse(it.timeUse());
+            case Event.LinesSampled it -> job(it.job()).addSlowLines(it.lines());
             case Event.PriorityChanged it -> priorityChanged(it);
             case Event.OfRecovery it -> recoveryChanged(it);
             case Event.JobForgotten it -> jobForgotten(it);

@@ -29,7 +29,9 @@ import dev.jangada.core.report.PartMetadata;
 import dev.jangada.core.retry.DeathCount;
 import dev.jangada.core.retry.FailedAttempt;
 import dev.jangada.core.spec.JobSpec;
+import dev.jangada.core.summary.SlowLine;
 import dev.jangada.core.summary.StepSummaries;
+import dev.jangada.core.summary.TimeUse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,6 +71,8 @@ public final class Job {
     private ResumeState resume = ResumeState.NONE;
     private @Nullable OutputTotals summarized;
     private @Nullable UndoneSteps undone;
+    private List<SlowLine> slowLines = List.of();
+    private @Nullable TimeUse timeUse;
 
     /** The following sizes are derived from the other fields. */
     private long specBytes;
@@ -103,6 +107,8 @@ public final class Job {
         job.checkpoints = image.checkpoints();
         job.setSummaries(image.summaries());
         job.resume = image.resume();
+        job.slowLines = image.slowLines();
+        job.timeUse = image.timeUse().orElse(null);
         job.summarized = image.summarized().orElse(null);
         job.undone = image.undone().map(steps -> UndoneSteps.of(job, steps)).orElse(null);
         image.recentFailures().forEach(job::remember);
@@ -140,7 +146,9 @@ public final class Job {
                 resume,
                 summarized(),
                 undone().map(UndoneSteps::image),
-                deaths.image());
+                deaths.image(),
+                slowLines,
+                timeUse());
     }
 
     public JobId id() {
@@ -227,6 +235,9 @@ public final class Job {
                 + failureBytes
                 + deaths.stateBytes()
                 + resume.bytes()
+                + slowLines.stream()
+                        .mapToLong(each -> StateBytes.of(each.line()))
+                        .sum()
                 + resume.pending()
                         .map(next -> StateBytes.of(next.request().applyTo(spec)))
                         .orElse(0L)
@@ -317,6 +328,24 @@ public final class Job {
     /** Returns the summaries of the steps that have ended. */
     public StepSummaries summaries() {
         return summaries;
+    }
+
+    /** Returns the lines of its code in which its committed attempts spent the most time, the slowest first. */
+    public List<SlowLine> slowLines() {
+        return slowLines;
+    }
+
+    void addSlowLines(List<SlowLine> lines) {
+        slowLines = SlowLine.sum(slowLines, lines);
+    }
+
+    /** Returns what {@link TimeMeter} had found when the job was summarized. */
+    Optional<TimeUse> timeUse() {
+        return Optional.ofNullable(timeUse);
+    }
+
+    void setTimeUse(TimeUse measured) {
+        timeUse = measured;
     }
 
     /** Returns the size that counts against {@link Limits#SUMMARY_BYTES}. */
@@ -431,6 +460,22 @@ public final class Job {
         return Optional.ofNullable(summarized);
     }
 
+    /** Returns the totals of the output, which are 0 unless the job has succeeded. */
+    public OutputTotals outputTotals() {
+        if (summarized != null) {
+            return summarized;
+        }
+        List<PartMetadata> parts = state != JobState.SUCCEEDED
+                ? List.of()
+                : currentStep().committedParts().stream()
+                        .flatMap(attempt -> attempt.part().stream())
+                        .toList();
+        return new OutputTotals(
+                parts.size(),
+                parts.stream().mapToLong(PartMetadata::records).sum(),
+                parts.stream().mapToLong(PartMetadata::bytes).sum());
+    }
+
     /** Returns whether the job is paused or held, and how it was resumed. */
     public ResumeState resume() {
         return resume;
@@ -467,6 +512,7 @@ public final class Job {
     void revise(JobSpec revised) {
         spec = revised;
         specBytes = StateBytes.of(revised);
+        slowLines = List.of();
         failures.clear();
         failureBytes = 0;
         deaths.clear();
@@ -555,15 +601,7 @@ public final class Job {
      * spec, the token, the outcome with its log tail, the counters and the totals of the steps remain.
      */
     void summarize() {
-        List<PartMetadata> parts = state != JobState.SUCCEEDED
-                ? List.of()
-                : currentStep().committedParts().stream()
-                        .flatMap(attempt -> attempt.part().stream())
-                        .toList();
-        summarized = new OutputTotals(
-                parts.size(),
-                parts.stream().mapToLong(PartMetadata::records).sum(),
-                parts.stream().mapToLong(PartMetadata::bytes).sum());
+        summarized = outputTotals();
         taken = new StepsTaken(taken.since(), taken.last(), taken.undone(), counters(), taken.skips(), taken.work());
         steps.replaceAll((number, step) -> step.withoutTasks());
         setSummaries(new StepSummaries(summaries.steps(), List.of(), summaries.upcoming(), summaries.dropped())

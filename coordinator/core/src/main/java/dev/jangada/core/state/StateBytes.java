@@ -116,7 +116,7 @@ public final class StateBytes {
     }
 
     /** A JVM stores one byte per character, or two if any character is outside Latin-1. */
-    private static long of(String text) {
+    static long of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > LATIN) {
                 return TEXT + 2L * text.length();

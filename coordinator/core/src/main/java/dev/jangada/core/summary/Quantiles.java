@@ -27,6 +27,11 @@ public record Quantiles(long min, long p25, long median, long p75, long p95, lon
                 sum);
     }
 
+    /** Returns whether the largest value is at least three times the median, and above it by at least a minimum. */
+    public boolean hasOutlier(long minimum) {
+        return max - median >= minimum && max / 3 >= median;
+    }
+
     private static long rank(long[] sorted, int percent) {
         return sorted[(int) (((long) sorted.length * percent + 99) / 100) - 1];
     }

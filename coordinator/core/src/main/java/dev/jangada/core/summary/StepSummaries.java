@@ -2,8 +2,10 @@ package dev.jangada.core.summary;
 
 import dev.jangada.core.Blob;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -37,6 +39,23 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
         List<StepDetails> moreDetails = new ArrayList<>(details);
         moreDetails.add(stepDetails);
         return new StepSummaries(moreSteps, moreDetails, nowUpcoming, dropped);
+    }
+
+    /**
+     * Returns the numbers of the steps that had to run again.
+     *
+     * @param position that of the step that is running, or {@link Integer#MAX_VALUE}
+     */
+    public Set<Integer> undone(int position) {
+        Set<Integer> undone = new HashSet<>();
+        int earliestLater = position;
+        for (StepSummary step : steps.reversed()) {
+            if (step.position() >= earliestLater) {
+                undone.add(step.number());
+            }
+            earliestLater = Math.min(earliestLater, step.position());
+        }
+        return undone;
     }
 
     /** Returns a copy without the step of this number and the later ones. */
