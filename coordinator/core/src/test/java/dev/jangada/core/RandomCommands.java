@@ -41,6 +41,8 @@ import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.UndoneSteps;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.summary.SlowLine;
+import dev.jangada.core.summary.TimeUse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -385,7 +387,8 @@ final class RandomCommands {
                         random.nextInt(200) - 50,
                         "k".repeat(60 * random.nextInt(3)),
                         random.nextInt(9) - 1,
-                        new TaskUsage(id.number(), id.task().index(), 3, -1)));
+                        new TaskUsage(id.number(), id.task().index(), 3, -1)),
+                List.of(new SlowLine("Job.java:" + id.task().index(), 100L * id.number() - 50)));
     }
 
     private AttemptResult result(Step step, AttemptId id) {
@@ -509,7 +512,7 @@ final class RandomCommands {
     private Command retention() {
         return switch (random.nextInt(3)) {
             case 0 -> new Command.ForgetJob(anyJob());
-            case 1 -> new Command.SummarizeJob(anyJob());
+            case 1 -> new Command.SummarizeJob(anyJob(), Optional.of(new TimeUse(1, 2, 3, 4, 5, 6, 7, 8)));
             default -> new Command.RecordTime(random.nextInt(2_000_000) - 1_000, random.nextInt(100_000));
         };
     }

@@ -38,6 +38,8 @@ import dev.jangada.core.spec.HoldPolicy;
 import dev.jangada.core.spec.JobOrigin;
 import dev.jangada.core.spec.JobSpec;
 import dev.jangada.core.spec.ResumeRequest;
+import dev.jangada.core.summary.SlowLine;
+import dev.jangada.core.summary.TimeUse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,7 +163,7 @@ public final class SampleCommands {
                 new Command.BeginTerm("m1", 800),
                 new Command.RaiseFormat(LogFormat.latest()),
                 new Command.BeginIncarnation("3f9a0c"),
-                new Command.SummarizeJob(JOB),
+                new Command.SummarizeJob(JOB, Optional.of(new TimeUse(1, 2, 3, 4, 5, 6, 7, 8))),
                 new Command.RecordTime(-172_800_000, 1_700_000_000_000L),
                 new Command.ForgetJob(JOB));
         Stream<Command> failures = Stream.of(Failure.Kind.values())
@@ -169,8 +171,9 @@ public final class SampleCommands {
                         MAP_ATTEMPT,
                         REF,
                         new Failure(kind, "why", "tail", Optional.empty(), Blob.copyOf(new byte[] {1, 2}), true)));
-        Stream<Command> commits =
-                results().map(result -> new Command.CommitAttempt(REDUCE_ATTEMPT, REF, result, STATISTICS));
+        Stream<Command> commits = results()
+                .map(result -> new Command.CommitAttempt(
+                        REDUCE_ATTEMPT, REF, result, STATISTICS, List.of(new SlowLine("Visits.java:17", 60))));
         return Stream.of(others, failures, commits).flatMap(commands -> commands);
     }
 }

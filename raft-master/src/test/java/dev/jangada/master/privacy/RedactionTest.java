@@ -101,6 +101,17 @@ class RedactionTest {
     }
 
     @Test
+    void othersSeeNoComparisonWithEarlierRuns() {
+        ExplainJobResponse.Builder explanation = ExplainJobResponse.newBuilder();
+        explanation.getJobBuilder().setId("job-1").setSubmitter("ana");
+        explanation.getComparisonBuilder().addCausesBuilder().setText(PLANTED).setMillis(1);
+
+        assertOnlyOwnersSeePlanted(explanation.build());
+        assertThat(((ExplainJobResponse) seenBy("bob/submit", explanation.build())).hasComparison())
+                .isFalse();
+    }
+
+    @Test
     void othersSeeWhichStepIsSkewedButNotItsKey() {
         ExplainJobResponse.Builder explanation =
                 ExplainJobResponse.newBuilder().addFindings(PLANTED).addMinorFindings(PLANTED);
