@@ -18,7 +18,7 @@ public final class NightlyJob implements JobDefinition {
                 .readText()
                 .map(line -> Long.parseLong(line.toString()))
                 .map(number -> lookUp(number, plant));
-        (job.arg("cached", false) ? numbers.map(NightlyJob::score).cache() : numbers)
+        (job.arg("cached", false) ? numbers.map(NightlyJob::score).cache("1") : numbers)
                 .keyBy(number -> plant.equals("HOT_KEY") && number % 10 > 0 ? 0 : number)
                 .mapGroups((key, values) -> {
                     long count = 0;
