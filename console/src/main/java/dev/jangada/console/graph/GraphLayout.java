@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.LayeredMetaDataProvider;
 import org.eclipse.elk.alg.layered.options.LayeredOptions;
@@ -32,11 +31,6 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
 final class GraphLayout {
     static final int LINE = 17;
     static final int PADDING = 9;
-
-    /** The mean width of a character in pixels, with a margin for wide fonts. */
-    static final double CHARACTER = 6.4;
-
-    static final double TITLE_CHARACTER = 8.1;
 
     private static final int STEP_WIDTH = 190;
     private static final int INPUT_WIDTH = 170;
@@ -74,9 +68,8 @@ final class GraphLayout {
             ElkNode box = ElkGraphUtil.createNode(
                     loops.getOrDefault(node.getStep().getLoop().getId(), root));
             int least = node.hasStep() ? STEP_WIDTH : node.getId().equals("output") ? OUTPUT_WIDTH : INPUT_WIDTH;
-            double text = Stream.concat(Stream.of(node.getSubtitle()), GraphText.joins(node).stream())
-                    .mapToDouble(line -> line.length() * CHARACTER)
-                    .reduce(GraphText.title(node).length() * TITLE_CHARACTER, Math::max);
+            double text =
+                    GraphText.names(node).stream().mapToDouble(TextWidth::of).reduce(0, Math::max);
             box.setDimensions(
                     Math.max(least, Math.min(MAX_WIDTH, Math.ceil(text) + 2.0 * PADDING)),
                     GraphText.lines(node, graph).size() * LINE + 2.0 * PADDING);

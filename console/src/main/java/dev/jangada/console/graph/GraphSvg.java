@@ -131,15 +131,8 @@ public final class GraphSvg {
                 style, box.x(), box.y(), box.width(), box.height(), radius);
     }
 
-    /** Shortens a text in its middle, because the end of a source line or a path says the most. */
     private void text(String style, Box box, int line, String text) {
-        int[] characters = text.codePoints().toArray();
-        double character = style.equals("title") ? GraphLayout.TITLE_CHARACTER : GraphLayout.CHARACTER;
-        int fits = (int) ((box.width() - 2 * GraphLayout.PADDING) / character);
-        String shown = characters.length <= fits
-                ? text
-                : new String(characters, 0, fits / 2) + "…"
-                        + new String(characters, characters.length - (fits - 1) / 2, (fits - 1) / 2);
+        String shown = TextWidth.fitted(new GraphText.Line(style, text), box.width() - 2 * GraphLayout.PADDING);
         add(
                 "<text class='%s' x='%.1f' y='%.1f'>%s</text>",
                 style,

@@ -19,13 +19,19 @@ final class GraphText {
     /** A line of text in a box. {@code style} is its class in the style sheet. */
     record Line(String style, String text) {}
 
-    /** Returns the lines of a node's box. A measurement that is still to come has an empty line. */
-    static List<Line> lines(GraphNode node, JobGraphResponse graph) {
+    /** Returns the first lines of a node's box, which do not change while the job runs. */
+    static List<Line> names(GraphNode node) {
         List<Line> lines = new ArrayList<>(List.of(new Line("title", title(node))));
         if (!node.getSubtitle().isEmpty()) {
             lines.add(new Line("line", node.getSubtitle()));
         }
         joins(node).forEach(join -> lines.add(new Line("join", join)));
+        return lines;
+    }
+
+    /** Returns the lines of a node's box. A measurement that is still to come has an empty line. */
+    static List<Line> lines(GraphNode node, JobGraphResponse graph) {
+        List<Line> lines = new ArrayList<>(names(node));
         if (!node.getState().isEmpty()) {
             lines.add(new Line("status", status(node)));
         }
