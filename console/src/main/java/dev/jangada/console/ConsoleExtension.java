@@ -66,17 +66,18 @@ public final class ConsoleExtension implements MasterExtension {
                 guard.core(), guard.clusterId(), master.configuration().otlpEndpoint());
         parts.push(telemetry);
         EndedAttempts attempts = new EndedAttempts();
-        observer = telemetry.andThen(attempts);
         ClusterMonitor monitor = new ClusterMonitor(guard.core(), guard.currentLeadership(), master.peers());
         parts.push(monitor);
-        parts.push(new MetricRecorder(
+        MetricRecorder recorder = new MetricRecorder(
                 guard.core(),
                 guard.currentLeadership(),
                 master.peers(),
                 monitor::masters,
                 master.commitTimes(),
                 attempts,
-                history));
+                history);
+        parts.push(recorder);
+        observer = telemetry.andThen(attempts).andThen(batch -> recorder.stateChanged());
         if (!master.configuration().self().httpAddress().isEmpty()) {
             parts.push(serveHttp(new MasterMetrics(
                     guard.core(),

@@ -5,16 +5,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.MetricRow;
 import dev.jangada.protocol.v1.MetricSample;
-import dev.jangada.protocol.v1.MetricSeries;
 import dev.jangada.protocol.v1.SamplesResponse;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +34,10 @@ public final class MetricHistory {
     static final int MAX_BYTES_PER_RESOLUTION = 4 << 20;
 
     private static final int MAX_POINTS = 360;
+
+    /** A value is the latest for this many periods, because the next sample may be late or incomplete. */
+    private static final int CURRENT_PERIODS = 3;
+
     private static final int MAX_WORKERS_SHOWN = 8;
     private static final int PAGE_BYTES = 1 << 20;
     private static final String WORKER = "worker/";
@@ -106,7 +109,7 @@ public final class MetricHistory {
         return row.getSubject().startsWith(WORKER);
     }
 
-    /** Adds a sample that this master took as the leader. If it completes a longer period, adds that period's means. */
+    /** Adds a sample that this master took as the leader. If it completes a longer period, adds a summary of that. */
     synchronized void record(MetricSample sample) {
         resolutions.get(0).add(sample);
         for (int i = 1; i < resolutions.size(); i++) {
@@ -115,28 +118,24 @@ public final class MetricHistory {
             if (!coarse.samples.containsKey(end)) {
                 List<Stored> parts = resolutions.get(i - 1).between(end - coarse.periodMillis, end);
                 if (!parts.isEmpty()) {
-                    coarse.add(mean(parts, end, coarse.periodMillis));
+                    coarse.add(summary(parts, end, coarse.periodMillis));
                 }
             }
         }
     }
 
-    private static MetricSample mean(List<Stored> parts, long endMillis, int periodMillis) {
-        Map<String, Means> subjects = new TreeMap<>();
-        for (Stored part : parts) {
-            part.decode()
-                    .getRowsList()
-                    .forEach(row -> subjects.computeIfAbsent(row.getSubject(), first -> new Means(1))
-                            .add(0, row));
+    private static MetricSample summary(List<Stored> parts, long endMillis, int periodMillis) {
+        Map<String, SubjectSeries> subjects = new TreeMap<>();
+        for (Stored stored : parts) {
+            MetricSample part = stored.decode();
+            for (MetricRow row : part.getRowsList()) {
+                subjects.computeIfAbsent(row.getSubject(), name -> new SubjectSeries(name, 1))
+                        .add(0, row, part.getPeriodMillis());
+            }
         }
         MetricSample.Builder sample =
                 MetricSample.newBuilder().setAtMillis(endMillis).setPeriodMillis(periodMillis);
-        subjects.forEach((subject, means) -> {
-            MetricRow.Builder row = sample.addRowsBuilder().setSubject(subject);
-            for (int metric = 0; metric < Metric.ALL.size(); metric++) {
-                row.addValues((float) means.of(metric, 0));
-            }
-        });
+        subjects.values().forEach(series -> sample.addRows(series.toRow()));
         return sample.build();
     }
 
@@ -182,6 +181,7 @@ public final class MetricHistory {
      */
     public MetricHistoryResponse.Builder series(String subject, long fromMillis, long toMillis) {
         List<Stored> samples;
+        List<Stored> latest;
         long interval;
         long start;
         synchronized (this) {
@@ -189,31 +189,52 @@ public final class MetricHistory {
             interval = chosen.periodMillis
                     * (1 + (toMillis - fromMillis) / ((long) chosen.periodMillis * (MAX_POINTS - 2)));
             start = fromMillis / interval * interval;
-            samples = chosen.between(start, toMillis + interval - 1);
+            samples = between(chosen, start, toMillis + interval - 1);
+            Resolution finest = finestFrom(toMillis);
+            latest = finest.between(
+                    toMillis - (long) CURRENT_PERIODS * finest.periodMillis, toMillis + finest.periodMillis - 1);
         }
         int points = (int) ((toMillis - start + interval - 1) / interval);
         Predicate<String> isShown = shownSubjects(subject, samples);
-        Map<String, Means> subjects = new TreeMap<>();
+        Map<String, SubjectSeries> subjects = new TreeMap<>();
         Set<String> omitted = new HashSet<>();
         for (Stored stored : samples) {
             MetricSample sample = stored.decode();
             long point = (sample.getAtMillis() - start - 1) / interval;
             for (MetricRow row : sample.getRowsList()) {
                 if (point < points && isShown.test(row.getSubject())) {
-                    subjects.computeIfAbsent(row.getSubject(), first -> new Means(points))
-                            .add((int) point, row);
+                    subjects.computeIfAbsent(row.getSubject(), name -> new SubjectSeries(name, points))
+                            .add((int) point, row, sample.getPeriodMillis());
                 } else if (point < points && row.getSubject().startsWith(subject + "/")) {
                     omitted.add(row.getSubject());
                 }
             }
         }
+        latest.stream()
+                .flatMap(stored -> stored.decode().getRowsList().stream())
+                .forEach(row ->
+                        Optional.ofNullable(subjects.get(row.getSubject())).ifPresent(series -> series.setLatest(row)));
         MetricHistoryResponse.Builder response =
                 MetricHistoryResponse.newBuilder().setIntervalMillis(interval).setMoreSubjects(omitted.size());
         for (int point = 1; point <= points; point++) {
             response.addTimes(start + point * interval);
         }
-        subjects.forEach((name, means) -> means.addSeries(name, response));
+        subjects.values().forEach(series -> response.addAllSeries(series.toSeries()));
         return response;
+    }
+
+    /** Returns the samples of a resolution, followed by the finer ones that it does not summarize yet. */
+    private List<Stored> between(Resolution chosen, long afterMillis, long untilMillis) {
+        List<Stored> samples = new ArrayList<>();
+        long coveredMillis = afterMillis;
+        for (Resolution resolution :
+                resolutions.subList(0, resolutions.indexOf(chosen) + 1).reversed()) {
+            samples.addAll(resolution.between(coveredMillis, untilMillis));
+            if (!resolution.samples.isEmpty()) {
+                coveredMillis = Math.max(coveredMillis, resolution.samples.lastKey());
+            }
+        }
+        return samples;
     }
 
     private Resolution finestFrom(long fromMillis) {
@@ -242,42 +263,5 @@ public final class MetricHistory {
                 .limit(MAX_WORKERS_SHOWN)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet())::contains;
-    }
-
-    /** The mean of each metric of one subject at each point in time. */
-    private static final class Means {
-        private final double[][] sums;
-        private final int[][] counts;
-
-        Means(int points) {
-            sums = new double[Metric.ALL.size()][points];
-            counts = new int[Metric.ALL.size()][points];
-        }
-
-        void add(int point, MetricRow row) {
-            for (int metric = 0; metric < Math.min(sums.length, row.getValuesCount()); metric++) {
-                if (row.getValues(metric) >= 0 && Float.isFinite(row.getValues(metric))) {
-                    sums[metric][point] += row.getValues(metric);
-                    counts[metric][point]++;
-                }
-            }
-        }
-
-        double of(int metric, int point) {
-            return counts[metric][point] == 0 ? Metric.UNKNOWN : sums[metric][point] / counts[metric][point];
-        }
-
-        void addSeries(String subject, MetricHistoryResponse.Builder response) {
-            for (int metric = 0; metric < sums.length; metric++) {
-                if (Arrays.stream(counts[metric]).anyMatch(count -> count > 0)) {
-                    MetricSeries.Builder series = response.addSeriesBuilder()
-                            .setSubject(subject)
-                            .setMetric(Metric.ALL.get(metric).name().toLowerCase(Locale.ROOT));
-                    for (int point = 0; point < sums[metric].length; point++) {
-                        series.addValues(Math.rint(of(metric, point) * 1000) / 1000);
-                    }
-                }
-            }
-        }
     }
 }

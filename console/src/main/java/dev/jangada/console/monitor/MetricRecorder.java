@@ -17,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class MetricRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricRecorder.class);
 
+    /** The changes within this time cause one count of the busy slots. */
+    private static final long COUNT_DELAY_MILLIS = 40;
+
     private final ReplicatedCore core;
     private final CurrentLeadership currentLeadership;
     private final PeerCalls peers;
@@ -40,6 +45,8 @@ public final class MetricRecorder implements AutoCloseable {
     private final EndedAttempts attempts;
     private final MetricHistory history;
     private final MetricSampler sampler = new MetricSampler();
+    private final BusySlots busySlots = new BusySlots(LogClock.monotonicMillis());
+    private final AtomicBoolean isCountScheduled = new AtomicBoolean();
     private final ScheduledExecutorService thread = DaemonThreads.scheduler("metric-history");
 
     private final Map<String, Source> sources = new HashMap<>();
@@ -77,11 +84,29 @@ public final class MetricRecorder implements AutoCloseable {
                 this::tick, period - System.currentTimeMillis() % period, period, TimeUnit.MILLISECONDS);
     }
 
+    /** Notes that attempts may have begun or ended. Any thread may call it, and it does not block. */
+    public void stateChanged() {
+        try {
+            if (isCountScheduled.compareAndSet(false, true)) {
+                var unused = thread.schedule(this::countBusySlots, COUNT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the recorder is closed, so the busy slots are not counted", e);
+        }
+    }
+
+    private void countBusySlots() {
+        isCountScheduled.set(false);
+        busySlots.set(core.read(BusySlots::count), LogClock.monotonicMillis());
+    }
+
     private void tick() {
         try {
             Optional<LeaderSession> leader = currentLeadership.session();
             Map<Metric, Double> rates = attempts.takeRates();
-            leader.ifPresent(session -> sample(session.soft(), rates));
+            countBusySlots();
+            Map<String, Double> busy = busySlots.takeMeans(LogClock.monotonicMillis());
+            leader.ifPresent(session -> sample(session.soft(), busy, rates));
             Leadership here = core.leadership();
             List<MasterAddress> others = peers.others();
             sources.keySet().retainAll(others.stream().map(MasterAddress::id).toList());
@@ -99,12 +124,13 @@ public final class MetricRecorder implements AutoCloseable {
         }
     }
 
-    private void sample(SoftState soft, Map<Metric, Double> rates) {
+    private void sample(SoftState soft, Map<String, Double> busy, Map<Metric, Double> rates) {
         long now = core.dateMillis();
         long period = MetricHistory.PERIOD_MILLIS;
         history.record(sampler.sample(
                 (now + period / 2) / period * period,
                 core.read(state -> WorkerView.all(state, soft, LogClock.monotonicMillis(), soft.nowMillis(state))),
+                busy,
                 core.read(ClusterDiagnosis::runnableTasks),
                 rates,
                 masters.get(),

@@ -29,6 +29,7 @@ final class MetricSampler {
     /**
      * Returns one sample.
      *
+     * @param busySlots the mean number of busy slots of each worker since the last sample
      * @param runnableTasks the tasks that are running or waiting for a slot
      * @param rates the rates at which attempts have ended
      * @param commits the recent times from proposing a log entry to applying it
@@ -36,6 +37,7 @@ final class MetricSampler {
     MetricSample sample(
             long atMillis,
             List<WorkerInfo> workers,
+            Map<String, Double> busySlots,
             long runnableTasks,
             Map<Metric, Double> rates,
             List<MasterInfo> masters,
@@ -52,16 +54,19 @@ final class MetricSampler {
                         .sum());
         Map<String, WorkerMetrics> latest = new HashMap<>();
         Set<String> hosts = new HashSet<>();
+        long running = 0;
         for (WorkerInfo worker : workers) {
             if (!worker.getState().equals("ACTIVE") && !worker.getState().equals("DRAINING")) {
                 continue;
             }
             Map<Metric, Double> values = measure(worker);
+            values.put(Metric.BUSY_SLOTS, busySlots.getOrDefault(worker.getId(), 0.0));
+            running += Math.min(worker.getDetails().getSlots(), worker.getLiveAttempts());
             latest.put(worker.getId(), worker.getMetrics());
             boolean isNewHost =
                     worker.hasMetrics() && hosts.add(worker.getDetails().getHostId());
             values.forEach((metric, value) -> {
-                if (isNewHost || !metric.isOfHost()) {
+                if ((isNewHost || !metric.isOfHost()) && countsForCluster(worker, metric)) {
                     cluster.merge(metric, value, Double::sum);
                 }
             });
@@ -71,13 +76,18 @@ final class MetricSampler {
         }
         previous = latest;
         cluster.computeIfPresent(Metric.CPU_LOAD, (metric, sum) -> sum / hosts.size());
-        cluster.put(Metric.QUEUED_TASKS, Math.max(0, runnableTasks - cluster.getOrDefault(Metric.BUSY_SLOTS, 0.0)));
+        cluster.put(Metric.QUEUED_TASKS, (double) Math.max(0, runnableTasks - running));
         if (commits.size() > 0) {
             cluster.put(Metric.COMMIT_MEDIAN_MILLIS, commits.getMedian() / NANOS_PER_MILLI);
             cluster.put(Metric.COMMIT_P99_MILLIS, commits.get99thPercentile() / NANOS_PER_MILLI);
         }
         addMasters(masters, cluster, sample);
         return sample.addRows(Metric.row("", cluster)).build();
+    }
+
+    /** As in the cluster's status, the slots of a draining worker do not count, because they get no tasks. */
+    private static boolean countsForCluster(WorkerInfo worker, Metric metric) {
+        return worker.getState().equals("ACTIVE") || (metric != Metric.SLOTS && metric != Metric.BUSY_SLOTS);
     }
 
     private static void addMasters(List<MasterInfo> masters, Map<Metric, Double> cluster, MetricSample.Builder sample) {
@@ -100,9 +110,7 @@ final class MetricSampler {
 
     private Map<Metric, Double> measure(WorkerInfo worker) {
         Map<Metric, Double> values = new EnumMap<>(Metric.class);
-        int slots = worker.getDetails().getSlots();
-        values.put(Metric.SLOTS, (double) slots);
-        values.put(Metric.BUSY_SLOTS, (double) Math.min(slots, worker.getLiveAttempts()));
+        values.put(Metric.SLOTS, (double) worker.getDetails().getSlots());
         if (!worker.hasMetrics()) {
             return values;
         }

@@ -35,10 +35,13 @@ public final class EventsView {
         int limit = request.getLimit() <= 0 ? PAGE : Math.min(PAGE, request.getLimit());
         ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
         Map<EventKind, Integer> counts = new EnumMap<>(EventKind.class);
+        EventFilter filter = new EventFilter(request);
         for (Journal.Entry entry :
                 (request.hasAfter() ? journal.entries() : journal.entries().descendingMap()).values()) {
             long date = state.dates().date(entry.timeMillis());
-            if (date < request.getFromMillis() || (request.getToMillis() > 0 && date > request.getToMillis())) {
+            if (date < request.getFromMillis()
+                    || (request.getToMillis() > 0 && date > request.getToMillis())
+                    || !filter.accepts(entry.event())) {
                 continue;
             }
             if (!entry.event().isResolved() && !isFounding(entry)) {
@@ -52,7 +55,7 @@ public final class EventsView {
                 }
             }
         }
-        return page.setSummary(summary(counts)).addAllGaps(gaps(state, request, nowMillis));
+        return page.setSummary(summary(counts, filter)).addAllGaps(gaps(state, request, nowMillis));
     }
 
     /** Returns the latest elections and losses of workers in a time range, oldest first. */
@@ -81,10 +84,6 @@ public final class EventsView {
         ClusterEvent event = entry.event();
         return entry.sequence() > request.getAfter()
                 && (request.getBefore() == 0 || entry.sequence() < request.getBefore())
-                && (request.getKind().isEmpty()
-                        || request.getKind().equalsIgnoreCase(event.kind().name()))
-                && (request.getSubject().isEmpty()
-                        || ("/" + event.subject() + "/").contains("/" + request.getSubject() + "/"))
                 && !(request.getProblemsOnly()
                         && (Problems.severity(event.kind()) == Severity.HEALTHY || isFounding(entry)));
     }
@@ -119,21 +118,24 @@ public final class EventsView {
                 : " No handover was recorded: the previous leader may have stopped, stalled or lost its majority.";
     }
 
-    private static Problem summary(Map<EventKind, Integer> counts) {
+    private static Problem summary(Map<EventKind, Integer> counts, EventFilter filter) {
         List<EventKind> problemKinds = counts.keySet().stream()
                 .filter(kind -> Problems.severity(kind) != Severity.HEALTHY)
                 .sorted(Comparator.comparing(Problems::severity).reversed())
                 .toList();
-        String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
+        int succeeded = counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0);
+        String jobs =
+                succeeded > 0 || filter.acceptsAll() ? "; " + Phrases.count(succeeded, "job") + " succeeded." : ".";
+        String scope = filter.acceptsAll() ? "this period" : "the matching events";
         if (problemKinds.isEmpty()) {
-            return Problems.healthy("", "No problems in this period; " + jobs);
+            return Problems.healthy("", "No problems in " + scope + jobs);
         }
         String list = problemKinds.stream()
                 .map(kind -> words(kind) + " (" + counts.get(kind) + ")")
                 .collect(Collectors.joining(", "));
         return Problem.newBuilder()
                 .setSeverity(Problems.severity(problemKinds.get(0)))
-                .setMessage("In this period: " + list + "; " + jobs)
+                .setMessage("In " + scope + ": " + list + jobs)
                 .build();
     }
 

@@ -106,8 +106,13 @@ public final class StepsView {
                         .toList();
     }
 
-    /** Returns the time from the submission of the job to its end, to its suspension, or to now. */
+    /** Returns the time from the submission of the job to its end, or to now. */
     private long elapsedMillis() {
+        return (job.isEnded() ? job.endedMillis() : nowMillis) - job.submittedMillis();
+    }
+
+    /** Leaves out the current suspension, so that a job does not lose its findings while it is held. */
+    private long unsuspendedMillis() {
         long until = job.isEnded()
                 ? job.endedMillis()
                 : job.resume()
@@ -167,7 +172,7 @@ public final class StepsView {
 
     /** Returns whether a delay is long enough to mention, both by itself and for this job. */
     public boolean isNotable(long millis) {
-        return millis >= MIN_MILLIS && millis >= MIN_SHARE * elapsedMillis();
+        return millis >= MIN_MILLIS && millis >= MIN_SHARE * unsuspendedMillis();
     }
 
     /** Returns findings on waiting, the slowest step, slow workers and garbage collection. */

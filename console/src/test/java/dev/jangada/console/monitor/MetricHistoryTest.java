@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.MetricSample;
+import dev.jangada.protocol.v1.MetricSeries;
 import dev.jangada.testsupport.Slow;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +52,23 @@ class MetricHistoryTest {
         MetricHistoryResponse.Builder workers = history.series("worker", START, START + HOUR / 2);
         assertThat(workers.getSeries(0).getValuesList()).startsWith(-1.0).endsWith(2.0);
         assertThat(workers.getMoreSubjects()).isEqualTo(992);
+    }
+
+    @Test
+    void longRangeHasThePeakAndTheLatestOfSingleSamples() {
+        long end = START + 2 * HOUR + 10_000;
+        record(history, START, START + 10_000, 0, 1);
+        record(history, START + 10_000, START + 12_000, 0, 31);
+        record(history, START + 12_000, end - 2_000, 0, 1);
+        record(history, end - 2_000, end, 0, 6);
+
+        MetricSeries series = history.series("", START, end).getSeries(0);
+
+        assertThat(series.getValuesList()).startsWith(2.0, 1.0).endsWith(1.0, 2.0);
+        assertThat(series.getPeak()).isEqualTo(31);
+        assertThat(series.getLatest()).isEqualTo(6);
+        assertThat(history.series("", START, end + 20_000).getSeries(0).getLatest())
+                .isEqualTo(Metric.UNKNOWN);
     }
 
     @Test

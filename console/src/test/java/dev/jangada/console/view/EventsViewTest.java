@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.ListEventsResponse;
 import dev.jangada.protocol.v1.Severity;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EventsViewTest {
@@ -42,7 +43,7 @@ class EventsViewTest {
     }
 
     @Test
-    void filtersNarrowTheListAndOnlyTimesTheSummary() {
+    void filtersNarrowTheListAndTheSummary() {
         cluster.pass(1_000);
         cluster.apply(new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)));
 
@@ -52,9 +53,27 @@ class EventsViewTest {
         assertThat(found(all().setProblemsOnly(true))).containsExactly(4L);
         assertThat(found(all().setFromMillis(2_000))).containsExactly(4L);
         assertThat(found(all().setKind("election"))).containsExactly(1L);
-        assertThat(page(all().setKind("election")).getSummary().getMessage())
+        assertThat(page(all().setBefore(2)).getSummary().getMessage())
                 .isEqualTo("In this period: worker lost (1); 0 jobs succeeded.");
+        assertThat(page(all().setSubject("w1")).getSummary().getMessage())
+                .isEqualTo("In the matching events: worker lost (1).");
+        assertThat(page(all().setSubject("w2")).getSummary().getMessage())
+                .isEqualTo("No problems in the matching events.");
         assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.HEALTHY);
+    }
+
+    @Test
+    void searchFindsPartsOfNamesButNotTheSentences() {
+        cluster.job("ana", Map.of(), 1);
+        cluster.apply(new Command.FenceWorker(W1, WorkerLoss.silentFor(5_000)));
+        cluster.apply(new Command.RecordEvent(new Observation.CallsRefused("", "limit", 1, "private")));
+
+        assertThat(found(all().setSearch(" Lost  W1 "))).containsExactly(5L);
+        assertThat(page(all().setSearch("coun ana")).getEventsList())
+                .extracting(EventInfo::getSubject)
+                .containsExactly("job/job-1");
+        assertThat(found(all().setSearch("refused"))).hasSize(1);
+        assertThat(found(all().setSearch("private"))).isEmpty();
     }
 
     @Test
