@@ -1,8 +1,11 @@
 // The console's layout and routing. All pages load up front, because the master that serves them may fail.
 import { html, render, useEffect, useState } from './preact.js';
 import { here, to } from './address.js';
-import { connect, live, may, report, useLive } from './api.js';
-import { clock, day, duration, time, words, zone } from './format.js';
+import { isCurrent, live, may, report, useLive } from './api.js';
+import { connect } from './connection.js';
+import { clock, day, words, zone } from './format.js';
+import { Freshness } from './freshness.js';
+import { logOut } from './login.js';
 import { Pending, Summary } from './parts.js';
 import { Access } from './pages/access.js';
 import { Cluster } from './pages/cluster.js';
@@ -24,26 +27,6 @@ function Page({ path, filters }) {
   return page
     ? html`<${page} key=${job ?? path} job=${job} view=${view} filters=${filters} />`
     : html`<${Summary} of=${{ severity: 'DEGRADED', message: report ? `This report contains only the pages of ${report.job}.` : 'There is no such page.' }} />`;
-}
-
-/** Shows a notice whenever the page does not display current data from the leader. */
-function Freshness() {
-  const header = live.status?.header;
-  const notice = (tone, text) => html`<section class="summary ${tone}" role="status"><p>${text}</p></section>`;
-  if (live.isLost) {
-    return notice('DOWN', `No master is responding; retrying.${header ? ` The data shown is from ${time(live.status.nowMillis)}.` : ''}`);
-  }
-  if (header?.stale) {
-    const age = header.asOfMillis ? `: its last change was at ${time(header.asOfMillis)}, ${duration(live.status.nowMillis - header.asOfMillis)} ago` : '';
-    return notice('DOWN', `No leader is responding. This is the local state of ${header.master}, which may be stale${age}.`);
-  }
-  return live.base && notice('NOTICE', html`
-    The master that served this page stopped responding. The page now uses <a href="${live.base}/${location.hash}">${live.base}</a>.`);
-}
-
-function logOut() {
-  delete localStorage.login;
-  location.reload();
 }
 
 function switchTheme() {
@@ -68,10 +51,10 @@ function onKey(event) {
 }
 
 function App() {
-  const { status, caller, isLost, refusal } = useLive();
+  const { status, caller, isSilent, refusal } = useLive();
   const [, moved] = useState({});
   const { path, filters } = here();
-  const health = isLost ? 'NO_ANSWER' : (status?.summary?.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
+  const health = isSilent ? 'NO_ANSWER' : (status?.summary?.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
   const healthLabel = words(health);
   useEffect(() => {
     addEventListener('hashchange', () => moved({}));
@@ -93,14 +76,14 @@ function App() {
         <nav aria-label="pages">
           ${[...PAGES].filter(([, page]) => page !== Data || may('ListDataSets')).map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}
         </nav>
-        <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
+        <a class="pulse tone ${live.loss ? 'DOWN' : isSilent ? 'DEGRADED' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
         ${caller?.name && html`<span id="caller">${caller.name} <span class="quiet wide">(${caller.role})</span></span>`}`}
       <button onClick=${switchTheme}>Theme</button>
     </header>
-    <main tabindex="-1">
+    <main tabindex="-1" class=${isCurrent() ? '' : 'outdated'}>
       <${Freshness} />
       <div class="stack warnings">${!status?.header.clusterId?.startsWith('embedded-') && status?.warnings.map((warning) => html`<p class="tone DEGRADED">${warning}</p>`)}</div>
-      ${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} error=${refusal} />`}
+      ${status ? html`<${Page} key="${caller?.name} ${caller?.role}" path=${path} filters=${filters} />` : html`<${Pending} error=${refusal} />`}
     </main>
     <footer>
       ${report ? html`<p>Written ${day(report.atMillis)} ${clock(report.atMillis)}. Times are in ${zone}.</p>` : html`

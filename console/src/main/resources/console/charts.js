@@ -2,13 +2,14 @@
 import { html, useEffect, useRef, useState } from './preact.js';
 import uPlot from './uplot.js';
 import { withFilters } from './address.js';
-import { get, now, useLoaded } from './api.js';
+import { get, now, report, useLoaded } from './api.js';
 import { bytes, clock, compact, count, day, duration, time } from './format.js';
 import { Card, SERIES_HUES, hueColor, useTheme, useWidth } from './parts.js';
 
 const HEIGHT = 140;
 const MINUTE = 60000;
 const SPANS = { '15m': ['15 minutes', 15], '1h': ['1 hour', 60], '6h': ['6 hours', 360], '24h': ['24 hours', 1440], '7d': ['7 days', 10080] };
+const SAMPLE_MILLIS = 2000;
 const MARKERS_LISTED = 6;
 export const MAX_SERIES = 8;
 
@@ -53,8 +54,9 @@ function drawMarkers(plot, markers, colors) {
   ctx.restore();
 }
 
+/** A tick at midnight has the date, so that the days of a long span can be told apart. */
 function timeTicks(plot, ticks, axis, space, step) {
-  return ticks.map((seconds) => (step >= 86400 ? day(seconds * 1000).slice(5) : clock(seconds * 1000).slice(0, step < 60 ? 8 : 5)));
+  return ticks.map((seconds) => (step >= 86400 || clock(seconds * 1000) === '00:00:00' ? day(seconds * 1000).slice(5) : clock(seconds * 1000).slice(0, step < 60 ? 8 : 5)));
 }
 
 /** Returns the indexes of values without a neighbor, which a line would not show. */
@@ -82,7 +84,10 @@ function options(element, width, latest, point) {
   };
 }
 
-/** `series` are {name, values}, with null for a missing value. `x` is in seconds if `isTime`, and otherwise in iterations. */
+/**
+ * `series` are {name, values}, with null for a missing value. Values that are means come with their `peak` and their `latest`.
+ * `x` is in seconds if `isTime`, and otherwise in iterations.
+ */
 export function Chart(props) {
   const { title, x, series, format, isTime } = props;
   const [element, width] = useWidth();
@@ -101,8 +106,8 @@ export function Chart(props) {
   const isPointed = x[pointed] !== undefined;
   const text = (value) => (Number.isFinite(value) ? format(value) : '–');
   const entry = (each, index) => {
-    const peak = Math.max(...each.values.filter((value) => value !== null));
-    const value = isPointed ? each.values[pointed] : each.values.slice(-CURRENT_POINTS).findLast((last) => last !== null);
+    const { values, peak = Math.max(...values.filter((value) => value !== null)), latest: last = values.slice(-CURRENT_POINTS).findLast((value) => value !== null) } = each;
+    const value = isPointed ? values[pointed] : last;
     return html`
       <span><span class="swatch hue-${hueOf(each, index)} ${isDashed(each, index) ? 'dotted' : ''}" />${each.name} <b>${text(value)}</b>${
         !isPointed && text(peak) !== text(value) && html`${' '}<span class="quiet">(${text(peak)})</span>`}</span>`;
@@ -172,6 +177,7 @@ export function MetricCharts({ history, kind }) {
   const x = history.times.slice(first).map((at) => at / 1000);
   const isEach = kind === 'worker' || kind === 'master';
   const node = (series) => series.subject.split('/')[1];
+  const known = (value) => (value < 0 ? null : value);
   const styles = nodeStyles(isEach ? history.series.map(node) : []);
   return html`
     <div class="charts">
@@ -179,13 +185,25 @@ export function MetricCharts({ history, kind }) {
         const { metrics, ...chart } = CHARTS[key];
         const series = history.series.filter((each) => each.metric in metrics).slice(0, MAX_SERIES).map((each) => ({
           ...(isEach ? { name: node(each), style: styles.get(node(each)) } : { name: metrics[each.metric], hue: HUES[each.metric] }),
-          values: each.values.slice(first).map((value) => (value < 0 ? null : value)),
+          values: each.values.slice(first).map(known),
+          peak: each.peak,
+          latest: known(each.latest),
         }));
         return series.length > 0 && html`<${Chart} key=${key} ...${chart} x=${x} series=${series} markers=${history.markers} isTime=${true} />`;
       })}
     </div>
     <${Markers} of=${history.markers} />
+    ${history.intervalMillis > SAMPLE_MILLIS && html`<p class="quiet">A point is the mean over ${duration(history.intervalMillis).replace(/\.0(?= s)| 0 (s|min)/, '')}. The latest and the peak are single samples.</p>`}
     ${history.moreSubjects > 0 && html`<p class="quiet">These are the busiest workers. Each of the other ${history.moreSubjects} has its charts on its own page.</p>`}`;
+}
+
+/** The charts of the cluster from the sample before a job to the one after it, so that they contain all of its work. */
+export function JobHistory({ job }) {
+  const toMillis = job.finishedAtMillis && job.finishedAtMillis + SAMPLE_MILLIS;
+  const isComplete = Boolean(report) || (toMillis > 0 && now() > toMillis + 2 * SAMPLE_MILLIS);
+  const load = () => get('history', { fromMillis: job.submittedAtMillis - SAMPLE_MILLIS, toMillis });
+  const { data } = useLoaded(job.id, load, { version: isComplete, seconds: isComplete ? 0 : 2 });
+  return data?.series.length > 0 && data.times.length > 4 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${data} kind="job" /><//>`;
 }
 
 /** The charts of the cluster, of a subject such as worker/w1, or of each `worker` or `master`. */

@@ -4,6 +4,11 @@ const NUMBER = new Intl.NumberFormat('en-US');
 export const number = (value) => NUMBER.format(value);
 export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
 export const words = (constant) => constant.toLowerCase().replaceAll('_', ' ');
+
+/** Removes the sequences that color a terminal or move its cursor. A log that is still growing may end within one. */
+// eslint-disable-next-line no-control-regex
+export const withoutEscapes = (text) => text.replace(/\x1b(?:\[[0-?]*[ -/]*(?:[@-~]|$)|\][^\x07\x1b\n]*(?:\x07|\x1b\\)?|[ -/]*[0-~]?)/g, '');
+
 export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** Rounds as Phrases.duration does, so that a figure equals the one in the sentence beside it. */

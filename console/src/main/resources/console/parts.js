@@ -1,8 +1,8 @@
 // Shared components. Preact updates only the nodes that changed, which preserves selection, focus and scroll position.
-import { html, useEffect, useRef, useState } from './preact.js';
-import { filter, here, to, toLog, toSubject, withFilters } from './address.js';
-import { live, now, report, useGet } from './api.js';
-import { bytes, clock, day, measure, time, words } from './format.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { filter, here, pageStarts, to, toLog, toSubject, withFilters } from './address.js';
+import { hasLeader, isCurrent, live, now, report, useGet } from './api.js';
+import { bytes, clock, day, measure, time, withoutEscapes, words } from './format.js';
 
 const TONES = {
   HEALTHY: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
@@ -51,7 +51,7 @@ export function hueColor(near, hue) {
 
 /** Renders text with job and attempt ids as links. */
 export const Linked = ({ text }) =>
-  text.split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
+  withoutEscapes(text).split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
     const target = index % 2 && (part.includes('/') ? toLog(part) : to(`jobs/${part}`));
     return target && target !== to(here().path) ? html`<a href=${target}>${part}</a>` : part;
   });
@@ -70,7 +70,7 @@ export function Fix({ of }) {
   return html`
     ${of.remedy && html`<p>${report ? of.remedy.replace(/[^.]*:$/, '') : of.remedy}</p>`}
     ${of.command && !report && html`<${Command} text=${of.command} />`}
-    ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>Details of ${id}</a></p>`}`;
+    ${id && !report && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>Details of ${id}</a></p>`}`;
 }
 
 /** Emphasizes only the first clause of a long sentence. */
@@ -79,9 +79,11 @@ export function Headline({ text }) {
   return html`<${Linked} text=${text.slice(0, end)} /><span class="rest"><${Linked} text=${text.slice(end)} /></span>`;
 }
 
-/** The summary at the top of each page. */
+/** The summary at the top of each page. It does not claim that all is well unless the page is current. */
 export const Summary = ({ of, children }) => html`
-  <section class="summary ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.message} /></h1><${Fix} of=${of} />${children}</section>`;
+  <section class="summary ${toneOf(of) ?? ''}">
+    <h1>${of.severity === 'HEALTHY' && !isCurrent() && 'Last known: '}<${Headline} text=${of.message} /></h1><${Fix} of=${of} />${children}
+  </section>`;
 
 export const Problems = ({ of }) => of.length > 0 && html`
   <${Card} title="Needs attention">
@@ -125,11 +127,27 @@ export const Facts = ({ of }) => html`
 
 export const Counters = ({ of }) => html`<${Card} title="Counters"><${Facts} of=${Object.entries(of).map(([name, value]) => [name, html`<span title=${value}>${measure(name, value)}</span>`])} /><//>`;
 
-/** A button that asks for confirmation if it has a `question`, runs an action, and shows any error. */
-export function Action({ label, question, act }) {
-  const [said, say] = useState('');
-  const click = () => (!question || confirm(question)) && act(say).then(() => say(''), (error) => say(`Failed: ${error.message}.`));
-  return html`<span><button onClick=${click}>${label}</button>${said && ' '}<span role="status">${said}</span></span>`;
+/**
+ * A button that asks for confirmation if it has a `question`, runs an action, and shows its progress or its error. It needs a leader,
+ * unless the action `onlyReads`. An error stays until the button changes, another action succeeds, or the cluster recovers.
+ */
+export function Action({ label, question, act, onlyReads = false }) {
+  const [progress, say] = useState(null);
+  const [failure, setFailure] = useState(null);
+  const situation = () => `${label} ${live.changes} ${live.recoveries}`;
+  const isPossible = onlyReads ? !live.loss : hasLeader();
+  const click = () => {
+    if (question && !confirm(question)) return;
+    say('');
+    setFailure(null);
+    act(say).catch((error) => setFailure({ text: `Failed: ${error.message}.`, situation: situation() })).finally(() => say(null));
+  };
+  const said = progress ?? (failure?.situation === situation() ? failure.text : '');
+  return html`
+    <span>
+      <button onClick=${click} disabled=${!isPossible || progress !== null} title=${isPossible ? '' : 'No leader is responding.'}>${label}</button>
+      ${said && ' '}<span role="status">${said}</span>
+    </span>`;
 }
 
 /** `options` maps values to their texts. It is an object, or a list of pairs if the order matters. */
@@ -140,13 +158,27 @@ export const Choice = ({ label, name, options }) => html`
     </select>
   </label>`;
 
-/** A text field that ignores changes to `value` while it has the focus. */
+/** A text field. While it has the focus, it takes a new `value` only if something else has changed the URL, such as Back. */
 export function Field({ label, value = '', change, ...attributes }) {
   const input = useRef();
-  useEffect(() => {
-    if (document.activeElement !== input.current) input.current.value = value;
-  }, [value]);
-  return html`<label>${label}<input ref=${input} onChange=${(event) => change(event.target.value)} ...${attributes} /></label>`;
+  const knownHash = useRef();
+  useLayoutEffect(() => {
+    if (document.activeElement !== input.current || location.hash !== knownHash.current) input.current.value = value;
+    knownHash.current = location.hash;
+  }, [value, location.hash]);
+  const commit = (event) => {
+    change(event.target.value);
+    knownHash.current = location.hash;
+  };
+  return html`<label>${label}<input ref=${input} onChange=${commit} ...${attributes} /></label>`;
+}
+
+/** Links to the neighboring pages of a list of `things`. `next` is the start of the next page, if there is one. */
+export function Pager({ things, next }) {
+  const starts = pageStarts();
+  const link = (text, before) => html`<a href=${withFilters({ before: before.join() })}>${text} ${things}</a>`;
+  return (starts.length > 0 || Boolean(next)) && html`
+    <p class="row">${starts.length > 1 && link('Newest', [])}${starts.length > 0 && link('Newer', starts.slice(0, -1))}${next && link('Older', [...starts, next])}</p>`;
 }
 
 /** Returns the time range in the URL: `from` and `to`, or the `last` hours or days. */

@@ -25,9 +25,9 @@ export function Access() {
     <${Summary} of=${summary(data)} />
     <${Card} title="Grants">
       <${Table} rows=${data.grants} id=${(grant) => `${grant.user} ${grant.right} ${grant.location}`} none="There are no grants." columns=${[
-        ['User', (grant) => grant.user],
+        ['User', (grant) => grant.user, 'long'],
         ['May', (grant) => MEANINGS[grant.right]],
-        ['At and below', (grant) => grant.location],
+        ['At and below', (grant) => grant.location, 'long'],
       ]} />
     <//>`;
 }

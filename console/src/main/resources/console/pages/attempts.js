@@ -42,9 +42,16 @@ async function load(job, before) {
   return { byId, atMillis, rows: [...byId.values()] };
 }
 
+/** Returns a test for the rows of a search. It understands the names of findings, such as "Task reduce 2 of job-7-3 on w1". */
+function matcher(search = '') {
+  const terms = search.toLowerCase().replace(/\b(task|attempt|of|on)\s/g, '').replace(/(?<=\b[a-z]+)\s+(?=\d)/g, '/').split(/\s+/).filter(Boolean);
+  const parts = terms.map((term) => (/\d$/.test(term) ? `${term}/` : term)); // reduce/2 is not part of reduce/20
+  return (row) => parts.every((part) => `${row.id}/ ${row.worker.toLowerCase()}/`.includes(part));
+}
+
 function choose(rows, { show, order, search }) {
   const isShown = SHOWN.get(show) ?? (() => true);
-  const chosen = rows.filter((row) => isShown(row) && (!search || row.worker === search || row.id.includes(search)));
+  const chosen = rows.filter(isShown).filter(matcher(search));
   const measure = ORDERS.get(order);
   return measure ? chosen.sort((one, other) => measure(other) - measure(one)) : chosen.filter(isUnsuccessful).concat(chosen.filter((row) => !isUnsuccessful(row)));
 }
@@ -55,7 +62,7 @@ function List({ rows, job }) {
   return html`
     <div>
       <div class="attempt quiet">
-        <span>attempt and log</span><span>state</span><span class="wide">worker</span><span class="wide">started</span>
+        <span>${toLog(job.id) ? 'attempt and log' : 'attempt'}</span><span>state</span><span class="wide">worker</span><span class="wide">started</span>
         <span class="number">duration</span><span class="wide number">records</span>
       </div>
       <div id="attempts" class="scroller" tabindex="0" role="region" aria-label="attempts" onScroll=${(event) => setTop(Math.floor(event.target.scrollTop / ROW_PIXELS))}>

@@ -1,7 +1,7 @@
 // The data sets of the cluster's warehouse, and the first records of a data set or an output.
 import { html } from '../preact.js';
 import { to } from '../address.js';
-import { live, useGet } from '../api.js';
+import { live, report, useGet } from '../api.js';
 import { bytes, count, number, time } from '../format.js';
 import { Card, Facts, Pending, Table, Summary, Waiting, outputText } from '../parts.js';
 
@@ -18,8 +18,11 @@ const Records = ({ of }) => html`
     </div>`}
   ${(of.error || !of.rows.length) && html`<p class="quiet">${of.error ? `No further records can be shown: ${of.error}.` : 'There are no records.'}</p>`}`;
 
-function Preview({ title, path, facts, job, version = 0 }) {
-  const { data, error } = useGet(path, {}, { version });
+/** Reads from the storage again after an event, such as the end of a job, and every `seconds`, because other programs write too. */
+const useStored = (path, seconds, version = '') => useGet(path, {}, { version: `${version} ${live.status.lastEvent}`, restSeconds: 3, seconds: report ? 0 : seconds });
+
+function Preview({ title, path, facts, job, version }) {
+  const { data, error } = useStored(path, 60, version);
   return html`
     <${Card} title=${title}>
       <${Facts} of=${[...facts, ['schema', data?.types.length && data.types.map((type) => html`<div><code>${type}</code></div>`)]]} />
@@ -37,7 +40,7 @@ export function Output({ job }) {
 }
 
 export function Data({ filters: { id } }) {
-  const { data, error } = useGet('data', {}, { version: 0, seconds: live.status.liveJobs ? 30 : 300 });
+  const { data, error } = useStored('data', id ? 10 : 60);
   if (!data) return html`<${Pending} error=${error} />`;
   const { dataSets, warehouse, more } = data;
   const summary = warehouse

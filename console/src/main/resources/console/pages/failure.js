@@ -1,5 +1,6 @@
 // Why a job failed: the exception, the line of the job's code, the record and the stack trace.
 import { html } from '../preact.js';
+import { withoutEscapes } from '../format.js';
 import { Fix, Linked } from '../parts.js';
 
 const PYTHON_LIBRARY = /[/\\](lib[/\\]python|site-packages)/i;
@@ -67,7 +68,7 @@ export function reasonOf(job) {
 export function failureOf(job) {
   const task = failedTask(job);
   if (!task) return null;
-  const log = job.failureLogTail ?? '';
+  const log = withoutEscapes(job.failureLogTail ?? '');
   const chain = job.failureException?.exceptions ?? [];
   const isOfProcess = !chain.length || chain.some((thrown) => thrown.className.startsWith(PIPE_PACKAGE));
   return { ...task, record: job.failureRecord, log, ...(isOfProcess ? ofPython(log) : ofJava(chain, log)) };

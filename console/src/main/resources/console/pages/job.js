@@ -2,7 +2,7 @@
 import { html, useRef } from '../preact.js';
 import { to } from '../address.js';
 import { download, may, post, report, useGet } from '../api.js';
-import { MetricCharts } from '../charts.js';
+import { JobHistory } from '../charts.js';
 import { bytes, count, duration, number, time, words, zone } from '../format.js';
 import { Action, Card, Counters, Facts, Fix, Headline, Linked, Pending, Table, Waiting, inputText, isRuntimeJob, outputText, programText, toneOf, whileLive } from '../parts.js';
 import { Attempts, useAttempts } from './attempts.js';
@@ -96,7 +96,7 @@ function Actions({ job }) {
       ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
         <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
       ${job.finishedAtMillis > 0 && !output?.result && !job.program.removal && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
-      ${!report && html`<${Action} label="Save report" act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
+      ${!report && html`<${Action} label="Save report" onlyReads=${true} act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
     </span>`;
 }
 
@@ -104,10 +104,10 @@ function Views({ job, view }) {
   const views = [
     ['', 'Overview', true],
     ['tasks', 'Tasks', true],
-    ['profile', 'Flame graph', !isRuntimeJob(job) && (report || may('GetProfile', job))],
+    ['profile', 'Flame graph', !isRuntimeJob(job) && may('GetProfile', job)],
     ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && !isRuntimeJob(job) && may('GetThreadDump', job)],
-    ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.result && (report || may('PreviewOutput', job))],
-    ['logs', 'All logs', report || may('GetJobLogs', job)],
+    ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.result && may('PreviewOutput', job)],
+    ['logs', 'All logs', may('GetJobLogs', job)],
     ['details', 'Details', true],
   ];
   return html`
@@ -137,7 +137,6 @@ function Findings({ of: { job, findings, minorFindings = NONE } }) {
 function Overview({ job, explained, filters }) {
   const graph = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 1)).data;
   const summaries = useGet(`jobs/${job.id}/steps`, {}, whileLive(job, 2)).data;
-  const history = useGet('history', { fromMillis: job.submittedAtMillis, toMillis: job.finishedAtMillis }, whileLive(job, 2)).data;
   const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
   const rows = useAttempts(explained);
   return html`
@@ -153,7 +152,7 @@ function Overview({ job, explained, filters }) {
       ${graph && summaries && html`<${StepTable} job=${job} graph=${graph} summaries=${summaries} />`}
     <//>
     ${summaries && graph?.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
-    ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}`;
+    <${JobHistory} job=${job} />`;
 }
 
 function Tasks({ job, explained, filters }) {

@@ -1,9 +1,9 @@
 // The list of jobs.
 import { html } from '../preact.js';
-import { filter, to, withFilters } from '../address.js';
+import { filter, pageStarts, to } from '../address.js';
 import { live, now, useGet } from '../api.js';
 import { count, duration, time } from '../format.js';
-import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
+import { Card, Choice, Field, Linked, Pager, Pending, State, Table, Summary } from '../parts.js';
 import { reasonOf } from './failure.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
@@ -40,9 +40,9 @@ export const JobTable = ({ jobs, none }) => html`
     ['duration', (job) => duration(elapsed(job)), 'number'],
   ]} />`;
 
-export function Jobs({ filters: { state, search, before } }) {
+export function Jobs({ filters: { state, search } }) {
   const { liveJobs, problems } = live.status;
-  const { data, error } = useGet('jobs', { state, search, before, limit: 50 }, { seconds: liveJobs ? 1 : 0 });
+  const { data, error } = useGet('jobs', { state, search, before: pageStarts().at(-1), limit: 50 }, { seconds: liveJobs ? 1 : 0 });
   const healthy = { severity: 'HEALTHY', message: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
   const worst = problems.find((problem) => problem.severity === 'DOWN' || problem.subject.startsWith('job/'));
   return html`
@@ -53,6 +53,6 @@ export function Jobs({ filters: { state, search, before } }) {
         <${Choice} label="State" name="state" options=${{ '': 'all', LIVE: 'live', PAUSED: 'paused', HELD: 'held', SUCCEEDED: 'succeeded', FAILED: 'failed', CANCELLED: 'cancelled' }} />
       </div>
       <${JobTable} jobs=${data?.jobs ?? (error && [])} none="No matching jobs." />
-      ${data?.next && html`<p><a href=${withFilters({ before: data.next })}>Older jobs</a></p>`}
+      <${Pager} things="jobs" next=${data?.next} />
     <//>`;
 }

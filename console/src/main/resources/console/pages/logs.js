@@ -2,7 +2,7 @@
 import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { live, report, useGet } from '../api.js';
-import { count, words } from '../format.js';
+import { count, withoutEscapes, words } from '../format.js';
 import { Card, Command, Gaps, Pending, State, Summary } from '../parts.js';
 
 const name = ({ attempt }) => `${attempt.job}/${words(attempt.stage)}/${attempt.index}/${attempt.number}`;
@@ -43,8 +43,8 @@ export function Logs({ job, filters: { attempt } }) {
       <//>` : html`<section><p>${about.message}</p>${!report && html`<${Command} text=${about.command} />`}<${Gaps} of=${data.gaps} /></section>`}
     ${data.logs.toSorted((one, other) => !one.message - !other.message || name(one).localeCompare(name(other), 'en', { numeric: true })).map((log) => html`
       <${Card} key=${name(log)} title=${html`<a href=${toLog(name(log))}>${name(log)}</a> on ${log.worker.worker} <${State} of=${log.state} />`}>
-        ${data.logs.length > 1 && log.message && html`<p>${log.message}</p>`}
-        ${log.text && html`<${Text} text=${log.text} />`}
+        ${data.logs.length > 1 && log.message && html`<p>${withoutEscapes(log.message)}</p>`}
+        ${log.text && html`<${Text} text=${withoutEscapes(log.text)} />`}
         <p class="quiet">${log.source}${log.text && log.file && `; full log: ${log.file}`}</p>
       <//>`)}`;
 }

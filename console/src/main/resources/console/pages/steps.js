@@ -1,7 +1,7 @@
 // The steps of a job: its graph, its loops by iteration, its workers, and the page of one step.
 import { h, html, useMemo, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
-import { getGraph, useGet, useLoaded } from '../api.js';
+import { getGraph, may, useGet, useLoaded } from '../api.js';
 import { Chart, MAX_SERIES } from '../charts.js';
 import { bytes, compact, count, duration, measure, number, share, time, words } from '../format.js';
 import { Card, Choice, Counters, Facts, Gaps, Linked, State, Table, Waiting, isRuntimeJob, useWidth, whileLive } from '../parts.js';
@@ -190,10 +190,10 @@ export function Step({ job, entry, filters }) {
         ['state', html`<${State} of=${step.outcome} />`],
         ['time', `${duration(step.activeMillis)}, from ${time(step.startedAtMillis)}`],
         ['result', step.outcome === 'FINISHED' && `${count(step.resultRecords, 'record')}, ${bytes(step.resultBytes)}`],
-        ['attempts', html`<a href=${to(`jobs/${job.id}/logs`, { attempt: stepId(job, step) })}>${number(step.attempts)}, with their logs</a>`],
+        ['attempts', toLog(job.id) ? html`<a href=${toLog(stepId(job, step))}>${number(step.attempts)}, with their logs</a>` : number(step.attempts)],
       ]} />
     <//>
     <${Iteration} key=${step.number} job=${job} step=${step} />
-    ${!isRuntimeJob(job) && html`<${FlameGraph} job=${job} entry=${entry} aside=${node.iterations > 1 && html`<span class="quiet">all iterations</span>`} />`}
+    ${!isRuntimeJob(job) && may('GetProfile', job) && html`<${FlameGraph} job=${job} entry=${entry} aside=${node.iterations > 1 && html`<span class="quiet">all iterations</span>`} />`}
     <${Counters} of=${step.counters} />`;
 }

@@ -133,7 +133,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
     const ends = [pressed.current, event.offsetX].sort((one, other) => one - other);
     const millis = (pixel) => Math.round(Number(first) + (Math.max(0, pixel - LEFT) / (width - LEFT)) * (to - from));
     if (ends[1] - ends[0] > 8) filter({ zoom: ends.map(millis).join('-') });
-    else if (at(event)) location.assign(toLog(at(event).id));
+    else if (at(event) && toLog(job.id)) location.assign(toLog(at(event).id));
   };
   return html`
     <canvas ref=${canvas} style=${{ height }} role="img" aria-label="${count(rows.length, 'attempt')} on ${count(lanes.length, 'slot')}; the view Tasks lists them"
@@ -150,7 +150,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
       <p class="hint legend quiet">
         ${pointed
           ? `${pointed.id}${pointed.count > 1 ? ` and ${pointed.count - 1} more` : ''} on ${pointed.worker || 'several workers'}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
-          : 'Each row is a slot. Drag to zoom; click an attempt for its log.'}
+          : `Each row is a slot. Drag to zoom${toLog(job.id) ? '; click an attempt for its log' : ''}.`}
       </p>
     </div>`;
 }

@@ -5,6 +5,7 @@ import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListEventsRequest;
@@ -77,10 +78,15 @@ final class EventStream implements AutoCloseable {
             try {
                 return admit.get().equals(person);
             } catch (StatusRuntimeException e) {
-                readers.remove(this);
-                end.succeeded();
+                finish();
                 return false;
             }
+        }
+
+        /** Ends the stream. The client learns the reason when it connects again. */
+        void finish() {
+            readers.remove(this);
+            end.succeeded();
         }
 
         void write(String text) {
@@ -139,10 +145,12 @@ final class EventStream implements AutoCloseable {
         try {
             send(person, own);
         } catch (StatusRuntimeException e) {
-            if (Errors.detailOf(e)
-                    .filter(why -> OF_ONE_USER.contains(why.getCode()))
-                    .isEmpty()) {
-                throw e;
+            ErrorCode code = Errors.detailOf(e)
+                    .map(ErrorDetail::getCode)
+                    .filter(OF_ONE_USER::contains)
+                    .orElseThrow(() -> e);
+            if (code == ErrorCode.UNAUTHENTICATED) { // The console of a command learns of a revocation only here.
+                own.forEach(Reader::finish);
             }
         }
     }

@@ -40,6 +40,10 @@ public final class ReportPage {
     private static final int MAX_STEPS = 300;
     private static final int MAX_PROFILES = 40;
     private static final int NARROW_WIDTH = 340;
+
+    /** As in charts.js, the charts have a sample before the job and one after it. */
+    private static final int SAMPLE_MILLIS = 2_000;
+
     private static final Pattern IMPORT = Pattern.compile("(?m)^(import (?:[^'\\n]+ from )?')(\\.\\.?/[a-z0-9/.-]+)';");
 
     private final Calls calls;
@@ -107,8 +111,8 @@ public final class ReportPage {
 
     private void addHistory(JobInfo job) {
         GetMetricHistoryRequest request = GetMetricHistoryRequest.newBuilder()
-                .setFromMillis(job.getSubmittedAtMillis())
-                .setToMillis(job.getFinishedAtMillis())
+                .setFromMillis(job.getSubmittedAtMillis() - SAMPLE_MILLIS)
+                .setToMillis(job.getFinishedAtMillis() == 0 ? 0 : job.getFinishedAtMillis() + SAMPLE_MILLIS)
                 .build();
         responses.put("history", ProtoJson.print(calls.call(ClientGrpc.getGetMetricHistoryMethod(), request), false));
     }
