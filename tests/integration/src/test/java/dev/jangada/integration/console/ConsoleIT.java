@@ -14,6 +14,7 @@ import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.integration.support.SharedBrowser;
 import dev.jangada.integration.support.TraceCollector;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tool;
@@ -34,7 +35,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,30 +54,20 @@ class ConsoleIT {
                     .withVariable("JANGADA_JSON_LOGS", "true"));
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
-    private static @Nullable Browser started;
 
-    /** Starts the browser on first use, so that the other tests also run without Chromium. */
-    private static Browser browser() {
-        if (started == null) {
-            started = new Browser();
-        }
-        return started;
-    }
+    @RegisterExtension
+    static final SharedBrowser BROWSER = new SharedBrowser();
 
     @AfterAll
     static void stop() {
         COLLECTOR.close();
-        if (started != null) {
-            started.close();
-        }
     }
 
     @Test
     void pageOfTheKilledLeaderWatchesItsJobToTheEndAndKeepsTheSelection() throws IOException {
-        Browser browser = browser();
         JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, "watched", 6));
         String leader = cluster.leader();
-        browser.open(OPERATOR.link(leader));
+        Browser browser = BROWSER.open(OPERATOR.link(leader));
         browser.click(job.id());
         browser.click("Tasks");
         browser.sees("#attempts", "map/3/0");
@@ -109,10 +99,9 @@ class ConsoleIT {
     @Test
     @LongForm
     void buttonsCancelAJobAndHandLeadershipOver() {
-        Browser browser = browser();
         JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, "unwanted", 1));
         String next = cluster.followers().get(0);
-        browser.open(OPERATOR.link(next));
+        Browser browser = BROWSER.open(OPERATOR.link(next));
         browser.go("jobs/" + job.id());
         browser.confirm("Cancel");
         browser.sees("h1", "was cancelled", "in the console");
@@ -125,10 +114,9 @@ class ConsoleIT {
     @Test
     @LongForm
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
-        Browser browser = browser();
         String job =
                 cluster.client().run(Job.builtIn("noop").arg("tasks", "100000")).id();
-        browser.open(OPERATOR.link(cluster.leader()));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
         browser.script(
                 "window.longest = 0; new PerformanceObserver(tasks => tasks.getEntries().forEach(task => longest ="
                         + " Math.max(longest, task.duration))).observe({type: 'longtask'})");
@@ -245,9 +233,9 @@ class ConsoleIT {
         assertThat(status.code()).isEqualTo(2);
         assertThat(status.out()).contains("DOWN: Master " + last + " has no leader", "may be stale");
         assertThat(OPERATOR.alerts()).contains("JangadaNoLeader");
-        browser().open(OPERATOR.link(last));
-        browser().sees("main", last + " has no leader", "may be stale");
-        browser().photograph("no-leader", 360, "light");
+        Browser browser = BROWSER.open(OPERATOR.link(last));
+        browser.sees("main", last + " has no leader", "may be stale");
+        browser.photograph("no-leader", 360, "light");
     }
 
     /** {@code -Dgolden.update=true} regenerates docs/reference/openapi.json. */

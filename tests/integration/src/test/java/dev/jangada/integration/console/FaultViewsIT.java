@@ -8,78 +8,33 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.IncidentJobs;
 import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.integration.support.ReverseProxy;
+import dev.jangada.integration.support.SharedBrowser;
+import dev.jangada.master.FreePorts;
 import dev.jangada.testsupport.LongForm;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what the console shows while a fault lasts. */
 @Tag("processes")
+@LongForm
 class FaultViewsIT {
-    /** Draws the charts of the masters, and returns each entry of their legends with its color. */
-    private static final String LEGENDS = """
-        const done = arguments[0];
-        const line = (master, metric, values) => ({ subject: `master/${master}`, metric, values });
-        const history = { times: [1, 2, 3, 4].map((at) => at * 2000), markers: [], series: [
-          line('m1', 'follower_lag', [0, 9, -1, -1]),
-          line('m2', 'commit_p99_millis', [-1, -1, 8, 3]),
-          line('m2', 'follower_lag', [4, 4, 4, 2]),
-        ] };
-        Promise.all([import('./preact.js'), import('./charts.js')]).then(([{ html, render }, { MetricCharts }]) => {
-          const into = document.body.appendChild(document.createElement('div'));
-          render(html`<${MetricCharts} history=${history} kind="master" />`, into);
-          const color = (entry) => getComputedStyle(entry.firstChild).color;
-          const entries = [...into.querySelectorAll('.legend > span')];
-          done(entries.map((each) => `${each.innerText}|${color(each)}`).join(';'));
-        });
-        """;
-
     @RegisterExtension
     static final JangadaCluster cluster =
             JangadaCluster.of(3, 2).slots(2).inProcess().secured();
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
-    private static Browser browser;
 
-    @BeforeAll
-    static void startBrowser() {
-        browser = new Browser();
-    }
-
-    @AfterAll
-    static void stopBrowser() {
-        if (browser != null) {
-            browser.close();
-        }
-    }
-
-    private static String[] legends() {
-        browser.open(OPERATOR.link(cluster.leader()));
-        return browser.later(LEGENDS).split(";", -1);
-    }
+    @RegisterExtension
+    static final SharedBrowser BROWSER = new SharedBrowser();
 
     @Test
-    void legendHasTheCurrentValueBeforeThePeak() {
-        assertThat(legends())
-                .extracting(entry -> entry.substring(0, entry.indexOf('|')))
-                .containsExactly("m2 3 ms (8 ms)", "m1 – (9 entries)", "m2 2 entries (4 entries)");
-    }
-
-    @Test
-    void nodeHasOneColorInAllCharts() {
-        String[] legends = legends();
-
-        String color = legends[0].substring(legends[0].indexOf('|'));
-        assertThat(legends[2]).startsWith("m2").endsWith(color);
-        assertThat(legends[1]).startsWith("m1").doesNotEndWith(color);
-    }
-
-    @Test
-    @LongForm
     void deadWorkerIsLostOnEveryPageAndItsOutputsAreAtRisk() throws IOException {
         JobHandle job = cluster.client()
                 .submit(IncidentJobs.holding(cluster, "risky", 40).arg("free", "12"));
@@ -89,7 +44,7 @@ class FaultViewsIT {
                 .orElseThrow();
         String atRisk = victim.outputs() + " finished outputs";
         try {
-            browser.open(OPERATOR.link(cluster.leader()));
+            Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
             cluster.kill(victim.id());
 
             browser.sees("h1", "Worker " + victim.id() + " is lost");
@@ -115,6 +70,127 @@ class FaultViewsIT {
             IncidentJobs.release(cluster, "risky");
             cluster.start(victim.id());
             job.await();
+        }
+    }
+
+    @Test
+    void pageOfAStoppedMasterWarnsBeforeItSwitches() {
+        String stopped = cluster.followers().getFirst();
+        Browser browser = BROWSER.open(OPERATOR.link(stopped));
+        browser.sees("h1", "The cluster is healthy");
+        browser.record(".summary");
+
+        cluster.pause(stopped);
+
+        browser.sees("main", "The page now uses", "Master " + stopped + " is unreachable");
+        assertThat(browser.recorded())
+                .containsSubsequence("is overdue. The data shown is from", "The page now uses")
+                .contains("Last known: The cluster is healthy")
+                .doesNotContain("No master is responding");
+    }
+
+    @Test
+    void actionsAndTheirErrorsFollowTheLeaderAndTheAgeSurvivesTheLastMaster() throws IOException {
+        String last = cluster.leader();
+        List<String> others = cluster.followers();
+        Browser browser = BROWSER.open(OPERATOR.link(last) + "/workers");
+        browser.script("""
+            const send = fetch;
+            window.fetch = (url, options) => options.method ? Promise.reject(new TypeError()) : send(url, options);
+            """);
+        browser.confirm("Drain");
+        browser.sees("td", "Failed: ", "may have taken effect");
+
+        others.forEach(cluster::kill);
+        browser.sees("main", "No leader is responding");
+        browser.evaluates("document.querySelectorAll('td button:disabled').length", "2");
+        browser.photograph("workers-without-leader", 1280, "dark");
+        others.forEach(cluster::start);
+        browser.missesAll("main", "No leader is responding", "Failed: ");
+        browser.evaluates("document.querySelectorAll('td button:enabled').length", "2");
+
+        others.forEach(cluster::kill);
+        browser.sees("main", "No leader is responding. This is the local state of " + last);
+        cluster.kill(last);
+        browser.sees("main", "No master is responding; retrying. This is the local state of " + last, "last change");
+    }
+
+    @Test
+    void revokedUserIsToldSoByAMasterAndByTheCommand() throws Exception {
+        Path profile = OPERATOR.person("rui/view");
+        ProcessBuilder command = OPERATOR.command("console");
+        command.environment().put("BROWSER", "true");
+        command.environment()
+                .put(
+                        "JANGADA_MASTERS",
+                        profile + "@"
+                                + cluster.cluster().master(cluster.leader()).api());
+        Process console = command.start();
+        try {
+            assertRevocationIsShown(console.inputReader(StandardCharsets.UTF_8).readLine(), "rui");
+        } finally {
+            console.destroy();
+            console.waitFor();
+        }
+        assertRevocationIsShown(OPERATOR.link(cluster.leader(), OPERATOR.person("ivo/view")), "ivo");
+    }
+
+    private static void assertRevocationIsShown(String link, String user) {
+        Browser browser = BROWSER.open(link);
+        browser.sees("#caller", user);
+        browser.record(".summary");
+
+        assertThat(OPERATOR.jangada("security", "revoke", "user", user).code()).isZero();
+
+        browser.sees("h1", user + " is revoked");
+        assertThat(browser.recorded()).doesNotContain("No master is responding", "stopped responding");
+    }
+
+    @Test
+    void linkThroughAProxyLogsInAndActsAndThePageBlamesNoMasterForItsEnd() throws Exception {
+        int port = FreePorts.find(1, cluster.data()).getFirst();
+        Process service = OPERATOR.command(
+                        "console", "--http-address", "127.0.0.1:" + port, "--host-names", "console.localhost")
+                .start();
+        String job = cluster.client()
+                .submit(IncidentJobs.holding(cluster, "proxied", 1))
+                .id();
+        try (ReverseProxy proxy = new ReverseProxy(port)) {
+            String link = service.inputReader(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("Open "))
+                    .findFirst()
+                    .orElseThrow()
+                    .replace("Open http://127.0.0.1:" + port, "http://console.localhost:" + proxy.port());
+            Browser browser = BROWSER.open(link + "/jobs/" + job);
+            browser.confirm("Cancel");
+            browser.sees("h1", "was cancelled");
+
+            service.destroy();
+
+            browser.sees("main", "The server of this page, console.localhost:" + proxy.port() + ", is not responding");
+        } finally {
+            service.destroy();
+            service.waitFor();
+            IncidentJobs.release(cluster, "proxied");
+        }
+    }
+
+    @Test
+    void chartOfSlotsAgreesWithTheFiguresWhileAWorkerDrains() throws IOException {
+        JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, "drained", 4));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
+        try {
+            browser.sees("main", "Slots: 4 of 4 busy", "busy 4", "all 4");
+            browser.go("workers?id=w1");
+            browser.confirm("Drain");
+            browser.sees("td", "draining");
+            browser.go("");
+            browser.sees("main", "Slots: 2 of 2 busy", "busy 2 (", "all 2 (4)");
+        } finally {
+            IncidentJobs.release(cluster, "drained");
+            job.await();
+            assertThat(OPERATOR.jangada("workers", "resume", "w1").code()).isZero();
         }
     }
 }

@@ -14,10 +14,8 @@ import dev.jangada.integration.support.Browser;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Grants;
 import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.integration.support.SharedBrowser;
 import dev.jangada.protocol.v1.GrantFact;
-import dev.jangada.security.CertificateAuthority;
-import dev.jangada.security.Credentials;
-import dev.jangada.security.LoginToken;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Tool;
 import java.io.IOException;
@@ -26,11 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,25 +64,10 @@ class JobViewsIT {
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
 
-    private static @Nullable Browser started;
+    @RegisterExtension
+    static final SharedBrowser BROWSER = new SharedBrowser();
 
     private String gated = "";
-
-    /** Returns the browser, on the first page of a master's console. */
-    private static Browser open(String link) {
-        if (started == null) {
-            started = new Browser();
-        }
-        started.open(link);
-        return started;
-    }
-
-    @AfterAll
-    static void stop() {
-        if (started != null) {
-            started.close();
-        }
-    }
 
     /** Lets the job of a failed test end. */
     @AfterEach
@@ -103,7 +83,7 @@ class JobViewsIT {
 
     private static Browser run(Job job) {
         String id = cluster.client().run(job).id();
-        Browser browser = open(OPERATOR.link(cluster.leader()));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
         browser.click(id);
         return browser;
     }
@@ -118,7 +98,7 @@ class JobViewsIT {
                         .withoutSpeculation()
                         .arg("gate", cluster.data().resolve("orders.gate").toString()))
                 .id();
-        Browser browser = open(OPERATOR.link(cluster.leader()));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
         browser.click(id);
         browser.seesFindings("slowest step so far is", "mapGroups");
         browser.sees(".picture .slowest", "mapGroups");
@@ -174,7 +154,7 @@ class JobViewsIT {
             assertThat(OPERATOR.send("GET", link.replaceAll("#.*", "v1/jobs")).statusCode())
                     .isEqualTo(401);
 
-            Browser browser = open(url);
+            Browser browser = BROWSER.open(url);
             browser.sees("#caller", "operate");
             browser.sees("#exception", "java.lang.NumberFormatException", "n/a");
             browser.sees("#source", "IncidentJobs.java:");
@@ -216,7 +196,7 @@ class JobViewsIT {
         ExternalCommand failed = ExternalCommand.run(command);
         assertThat(failed.out()).contains("ValueError");
 
-        Browser browser = open(OPERATOR.link(cluster.leader()));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
         browser.go("jobs?search=totals");
         browser.clickOn("td a");
         browser.sees("#exception", "ValueError: invalid literal");
@@ -304,7 +284,7 @@ class JobViewsIT {
                         .arg("gate", cluster.data().resolve("countdown.gate").toString()))
                 .id();
         String leader = cluster.leader();
-        Browser browser = open(OPERATOR.link(leader));
+        Browser browser = BROWSER.open(OPERATOR.link(leader));
         browser.click(id);
         browser.sees("#progress", "iteration 100 of 200", "left");
         browser.sees("main", "Time per iteration", "Counter positive");
@@ -355,7 +335,7 @@ class JobViewsIT {
     @LongForm
     void buttonsAndPreviewsFollowTheRoleAndTheOwner() throws IOException {
         gated = "owned";
-        Path ana = person("ana/submit");
+        Path ana = OPERATOR.person("ana/submit");
         new Grants(cluster.masterAddresses()).give("ana", GrantFact.Right.ALL, "");
         String id;
         try (Jangada client = Jangada.connect(
@@ -363,7 +343,7 @@ class JobViewsIT {
             id = client.submit(IncidentJobs.holding(cluster, "owned", 2).overwrite())
                     .id();
         }
-        Browser browser = open(link(person("bob/submit"), id));
+        Browser browser = BROWSER.open(link(OPERATOR.person("bob/submit"), id));
         browser.sees("#caller", "bob");
         browser.sees("h1", id);
         assertThat(browser.text("button, .tabs a")).doesNotContain("Pause", "Cancel", "Threads");
@@ -393,11 +373,11 @@ class JobViewsIT {
         browser.sees("h1", "failed");
         browser.sees(".failure", "--overwrite");
 
-        browser.open(link(person("eve/view"), id));
+        browser.open(link(OPERATOR.person("eve/view"), id));
         browser.sees("#caller", "eve");
         assertThat(browser.text("button, .tabs a")).doesNotContain("Output", "Flame graph", "Run again");
         for (String other : List.of("dan/submit", "fay/view")) {
-            browser.open(link(person(other), id));
+            browser.open(link(OPERATOR.person(other), id));
             for (String view : List.of("output", "profile", "threads")) {
                 assertThat(status(browser, "jobs/" + id + "/" + view))
                         .as(other + " " + view)
@@ -419,29 +399,20 @@ class JobViewsIT {
         String id = cluster.client()
                 .run(Job.builtIn("wordcount").input(words).output("data:counts"))
                 .id();
-        Browser browser = open(OPERATOR.link(cluster.leader()));
+        Browser browser = BROWSER.open(OPERATOR.link(cluster.leader()));
         browser.click("Data");
         browser.click("counts");
         browser.sees("main", "key text, value long", "sail", "raft");
         browser.inspect("data");
 
-        browser.open(link(person("gil/submit"), id));
+        browser.open(link(OPERATOR.person("gil/submit"), id));
         browser.click("Data");
         browser.sees("main", "counts", "Only its owner, operators and users with a grant may preview");
         assertThat(status(browser, "data/counts")).isEqualTo("403");
     }
 
-    private static Path person(String nameAndRole) {
-        return new CertificateAuthority(cluster.cluster().directory().resolve("security"))
-                .issue(
-                        "user/" + nameAndRole,
-                        List.of(),
-                        Duration.ofDays(1),
-                        cluster.data().resolve("user/" + nameAndRole));
-    }
-
     private static String link(Path profile, String job) {
-        return OPERATOR.url(cluster.leader()) + "/#login=" + LoginToken.of(Credentials.in(profile)) + "/jobs/" + job;
+        return OPERATOR.link(cluster.leader(), profile) + "/jobs/" + job;
     }
 
     @Test
@@ -467,7 +438,7 @@ class JobViewsIT {
                 .start();
         try {
             OperatorSession.soon().until(() -> Files.readString(printed).contains("/jobs/job-1"));
-            Browser browser = open(Pattern.compile("http://\\S+")
+            Browser browser = BROWSER.open(Pattern.compile("http://\\S+")
                     .matcher(Files.readString(printed))
                     .results()
                     .findFirst()

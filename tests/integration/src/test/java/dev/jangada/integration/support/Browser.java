@@ -47,6 +47,7 @@ public final class Browser implements AutoCloseable {
                         "--headless=new",
                         "--disable-gpu",
                         "--disable-quic",
+                        "--ignore-certificate-errors", // Each test cluster has its own CA.
                         "--disable-dev-shm-usage",
                         "--disable-background-networking",
                         "--disable-component-update",
@@ -117,12 +118,46 @@ public final class Browser implements AutoCloseable {
                         .contains(texts));
     }
 
+    /** Waits until a JavaScript expression has this value. */
+    public void evaluates(String expression, String value) {
+        OperatorSession.soon()
+                .untilAsserted(() -> assertThat(script("return " + expression))
+                        .as(() -> expression + " on " + text("body"))
+                        .isEqualTo(value));
+    }
+
+    /** Waits until no element that matches a CSS selector has one of these texts. */
+    public void missesAll(String selector, String... texts) {
+        OperatorSession.soon().untilAsserted(() -> assertThat(text(selector)).doesNotContain(texts));
+    }
+
+    /** Records from now on what the elements that match a CSS selector say, even for a moment. */
+    public void record(String selector) {
+        script("""
+            window.recorded = new Set();
+            const note = () => document.querySelectorAll('%s').forEach(each => recorded.add(each.textContent));
+            new MutationObserver(note).observe(document.body, {subtree: true, childList: true, characterData: true});
+            note();
+            """.formatted(selector));
+    }
+
+    /** Returns the texts since {@link #record}, in the order of their first appearance. */
+    public String recorded() {
+        return script("return [...recorded].join('\\n')");
+    }
+
+    /** Replaces the text of the page's search field, and presses Enter. */
+    public void search(String text) {
+        script("document.querySelector('[type=search]').select(); document.querySelector('[type=search]').focus()");
+        type(text + "\n");
+    }
+
     /** Clicks the first link or button with this text. A text that ends in a slash is matched as a prefix. */
     public void click(String text) {
         clicks++;
         OperatorSession.soon()
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
-                .untilAsserted(() -> driver.findElement(By.xpath("//*[self::a or self::button]["
+                .untilAsserted(() -> driver.findElement(By.xpath("//*[self::a[@href] or self::button[not(@disabled)]]["
                                 + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
                         .click());
     }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.security.CertificateAuthority;
+import dev.jangada.security.Credentials;
 import dev.jangada.security.LoginToken;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.testsupport.Tool;
@@ -66,6 +68,21 @@ public record OperatorSession(JangadaCluster cluster) {
     /** Returns a login link to the console of a master. */
     public String link(String master) {
         return url(master) + "/#login=" + login();
+    }
+
+    /** Returns a link that logs in the user of a profile. The path of a page may be appended. */
+    public String link(String master, Path profile) {
+        return url(master) + "/#login=" + LoginToken.of(Credentials.in(profile));
+    }
+
+    /** Issues the profile of a user such as {@code ana/submit}. */
+    public Path person(String nameAndRole) {
+        return new CertificateAuthority(cluster.cluster().directory().resolve("security"))
+                .issue(
+                        "user/" + nameAndRole,
+                        List.of(),
+                        Duration.ofDays(1),
+                        cluster.data().resolve("user/" + nameAndRole));
     }
 
     private String login() {
