@@ -24,6 +24,8 @@ function causeOf({ code, message, isOfMaster, runningMaster }) {
 
 function Connection() {
   if (live.loss) return html`<${Notice} tone="DOWN">${causeOf(live.loss)} ${age()}<//>`;
+  const handover = !hasLeader() && live.status.problems.find((problem) => problem.kind === 'HANDOVER');
+  if (handover) return html`<${Notice} tone="NOTICE">${handover.message}<//>`;
   if (!hasLeader()) return html`<${Notice} tone="DOWN">No leader is responding. ${age()}<//>`;
   if (live.isSilent) return html`<${Notice} tone="DEGRADED">The answer of the cluster is overdue. ${age()}<//>`;
   return live.base && html`

@@ -207,7 +207,7 @@ export function Period({ of, children }) {
 export const EventTable = ({ of }) => html`
   <${Table} rows=${of} id=${(event) => event.sequence} none="No matching events in this period." columns=${[
     ['time', (event) => time(event.atMillis), 'plain quiet'],
-    ['event', (event) => html`<span class="tone ${event.severity === 'HEALTHY' ? '' : toneOf(event)}">${words(event.kind)}${event.resolved && ': ended'}</span>`, 'plain'],
+    ['event', (event) => html`<span class="tone ${event.severity === 'HEALTHY' ? '' : toneOf(event)}">${words(event.label || event.kind)}${event.resolved && ': ended'}</span>`, 'plain'],
     ['subject', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
     ['details', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
   ]} />`;

@@ -123,7 +123,8 @@ public final class Master implements AutoCloseable {
                     configuration.logFormat(),
                     configuration.fatal());
             parts.push(replica);
-            CurrentLeadership currentLeadership = serve(configuration, extend, replica, new RefusalCounter(), parts);
+            CurrentLeadership currentLeadership =
+                    serve(configuration, extend, replica, new RefusalCounter(), parts, System.currentTimeMillis());
             return new Master(replica, currentLeadership, configuration.self(), parts);
         } catch (MasterStartException | RuntimeException | Error e) {
             closeAll(parts);
@@ -138,9 +139,10 @@ public final class Master implements AutoCloseable {
             GrpcHandshakeClient handshakes = new GrpcHandshakeClient(configuration.security());
             RefusalCounter refusals = new RefusalCounter();
             parts.push(handshakes);
+            long startedMillis = System.currentTimeMillis(); // The replica may vote before its start returns.
             RatisNode replica = RatisNode.start(raftOf(configuration, refusals), handshakes);
             parts.push(replica);
-            CurrentLeadership currentLeadership = serve(configuration, extend, replica, refusals, parts);
+            CurrentLeadership currentLeadership = serve(configuration, extend, replica, refusals, parts, startedMillis);
             replica.identityCheck().begin(handshakes);
             LOG.info(
                     "master={} cluster={} api={}",
@@ -179,7 +181,8 @@ public final class Master implements AutoCloseable {
             Function<MasterParts, MasterExtension> extend,
             Replica replica,
             RefusalCounter refusals,
-            Deque<AutoCloseable> parts)
+            Deque<AutoCloseable> parts,
+            long startedMillis)
             throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
@@ -197,7 +200,7 @@ public final class Master implements AutoCloseable {
                 job -> replica.read(state -> submitterOf(job, state)));
         ArtifactStore store = openArtifacts(configuration);
         UploadSpace space = uploadSpace(configuration, replica, store);
-        MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals, space);
+        MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals, space, startedMillis);
         PeerCalls peers = new PeerCalls(cluster, replica, describe, configuration.security());
         parts.push(peers);
         ArtifactTransfers artifacts = new ArtifactTransfers(guard, store, space, peers);

@@ -28,11 +28,17 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private final String version;
     private final RefusalCounter refusals;
     private final UploadSpace uploads;
-    private final long startedMillis = System.currentTimeMillis();
+    private final long startedMillis;
     private @Nullable StateDigest digest;
     private long hashedAt;
 
-    MasterInfoSource(Replica replica, MasterConfiguration configuration, RefusalCounter refusals, UploadSpace uploads) {
+    MasterInfoSource(
+            Replica replica,
+            MasterConfiguration configuration,
+            RefusalCounter refusals,
+            UploadSpace uploads,
+            long startedMillis) {
+        this.startedMillis = startedMillis;
         this.uploads = uploads;
         this.refusals = refusals;
         this.replica = replica;
@@ -77,6 +83,11 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setClockMillis(System.currentTimeMillis())
                 .setStartedAtMillis(startedMillis);
         configuration.security().credentials().map(Transport::describe).ifPresent(info::setCertificate);
+        replica.leaderless()
+                .ifPresent(gap -> info.getLeaderGapBuilder()
+                        .setFromTerm(gap.fromTerm())
+                        .setToTerm(gap.toTerm())
+                        .setMillis(gap.millis()));
         if (request.getHash()) {
             StateDigest state = digest();
             info.setAppliedIndex(state.index()).setStateHash(state.hex());

@@ -103,7 +103,8 @@ public final class EventsCommand implements Callable<Integer> {
         return String.format(
                 "%s  %-20s  %s",
                 Format.dateTime(Instant.ofEpochMilli(event.getAtMillis())),
-                event.getKind() + (event.getResolved() ? " resolved" : ""),
+                (event.getLabel().isEmpty() ? event.getKind() : event.getLabel())
+                        + (event.getResolved() ? " resolved" : ""),
                 PrintableText.ofLine(event.getText()));
     }
 

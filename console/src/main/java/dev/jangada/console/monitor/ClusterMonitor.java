@@ -114,6 +114,7 @@ public final class ClusterMonitor implements AutoCloseable {
         // Missing masters and workers are expected while a new cluster starts, so no events are recorded.
         List<Observation> events = core.read(
                 state -> problemEvents.update(state.workers().isEmpty() ? List.of() : problems, state.journal()));
+        core.read(state -> Outages.unrecorded(state, masters)).ifPresent(events::addFirst);
         addRefusals(events);
         if (!membersBefore.isEmpty() && !membersBefore.equals(members)) {
             events.add(new Observation.MastersChanged(membersBefore, members));

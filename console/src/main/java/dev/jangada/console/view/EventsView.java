@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 /** Lists the events of the cluster's journal in a time range, with a one-sentence summary. */
 public final class EventsView {
     private static final int PAGE = 500;
-    private static final long HAND_OVER_MILLIS = 10_000;
 
     private EventsView() {}
 
@@ -44,10 +43,10 @@ public final class EventsView {
                     || !filter.accepts(entry.event())) {
                 continue;
             }
-            if (!entry.event().isResolved() && !isFounding(entry)) {
+            if (!entry.event().isResolved() && !isRoutine(entry, journal)) {
                 counts.merge(entry.event().kind(), 1, Integer::sum);
             }
-            if (matches(entry, request)) {
+            if (matches(entry, journal, request)) {
                 if (page.getEventsCount() < limit) {
                     page.addEvents(info(entry, journal));
                 } else {
@@ -74,18 +73,23 @@ public final class EventsView {
                 .toList();
     }
 
+    /** Returns whether an entry is an election that no failure has caused. */
+    private static boolean isRoutine(Journal.Entry entry, Journal journal) {
+        return isFounding(entry) || Handovers.isResult(entry, journal);
+    }
+
     private static boolean isFounding(Journal.Entry entry) {
         return entry.sequence() == 1
                 && entry.event() instanceof ClusterEvent.Elected election
                 && election.previousLeader().isEmpty();
     }
 
-    private static boolean matches(Journal.Entry entry, ListEventsRequest request) {
+    private static boolean matches(Journal.Entry entry, Journal journal, ListEventsRequest request) {
         ClusterEvent event = entry.event();
         return entry.sequence() > request.getAfter()
                 && (request.getBefore() == 0 || entry.sequence() < request.getBefore())
                 && !(request.getProblemsOnly()
-                        && (Problems.severity(event.kind()) == Severity.HEALTHY || isFounding(entry)));
+                        && (Problems.severity(event.kind()) == Severity.HEALTHY || isRoutine(entry, journal)));
     }
 
     private static EventInfo info(Journal.Entry entry, Journal journal) {
@@ -94,26 +98,24 @@ public final class EventsView {
                 .setSequence(entry.sequence())
                 .setAtMillis(entry.timeMillis())
                 .setKind(event.kind().name())
+                .setLabel(
+                        event instanceof ClusterEvent.WorkerDrained drain && !drain.isFinished()
+                                ? "WORKER_DRAINING"
+                                : event.kind().name())
                 .setSubject(event.subject())
                 .setResolved(event.isResolved())
                 .setSeverity(
-                        event.isResolved() || isFounding(entry) ? Severity.HEALTHY : Problems.severity(event.kind()))
+                        event.isResolved() || isRoutine(entry, journal)
+                                ? Severity.HEALTHY
+                                : Problems.severity(event.kind()))
                 .setFact(Codecs.CLUSTER_EVENT.encode(event))
                 .setText(JournalText.of(event)
                         + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))
                 .build();
     }
 
-    /** Explains an election. A leader records an operation in the journal before it transfers leadership. */
     private static String cause(Journal.Entry election, Journal journal) {
-        var operation = journal.entries(EventKind.OPERATION).lowerEntry(election.sequence());
-        boolean wasAsked = operation != null
-                && operation.getValue().event().subject().startsWith("master/")
-                && election.timeMillis() - operation.getValue().timeMillis() < HAND_OVER_MILLIS
-                && journal.entries(EventKind.ELECTION)
-                        .subMap(operation.getKey(), election.sequence())
-                        .isEmpty();
-        return wasAsked
+        return Handovers.isResult(election, journal)
                 ? " Leadership was handed over."
                 : " No handover was recorded: the previous leader may have stopped, stalled or lost its majority.";
     }

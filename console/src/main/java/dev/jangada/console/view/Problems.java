@@ -28,7 +28,7 @@ public final class Problems {
     /** Returns the severity of a problem or event of this kind. */
     public static Severity severity(EventKind kind) {
         return switch (kind) {
-            case NO_WORKERS -> Severity.DOWN;
+            case NO_WORKERS, NO_LEADER -> Severity.DOWN;
             case WORKER_LOST,
                     MASTER_UNREACHABLE,
                     MASTER_BEHIND,

@@ -84,6 +84,8 @@ class EventsViewTest {
 
         assertThat(page(all()).getEvents(1).getText()).endsWith("handed over.");
         assertThat(page(all()).getEvents(0).getText()).contains("No handover was recorded");
+        assertThat(page(all()).getEvents(1).getSeverity()).isEqualTo(Severity.HEALTHY);
+        assertThat(found(all().setProblemsOnly(true))).containsExactly(6L);
     }
 
     @Test

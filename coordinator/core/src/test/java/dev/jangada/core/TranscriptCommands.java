@@ -73,7 +73,10 @@ final class TranscriptCommands {
             case "register" -> register(rest);
             case "raise-format" -> new Command.RaiseFormat(Integer.parseInt(rest.get(0)));
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
-            case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
+            case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)), text(rest, 1));
+            case "outage" ->
+                new Command.RecordEvent(
+                        new Observation.Outage(Long.parseLong(rest.get(0)), rest.subList(1, rest.size())));
             case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
             case "grant", "ungrant" -> access(rest, words.get(0).equals("grant"));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));

@@ -42,7 +42,7 @@ final class PublicText {
                     "StageSummary measures",
                     "AttemptSpan state worker",
                     "WorkerShare worker",
-                    "EventInfo kind subject",
+                    "EventInfo kind subject label",
                     "OfJob job name submitter",
                     "ProblemBegan kind subject",
                     "ProblemEnded kind subject",

@@ -1,5 +1,7 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.master.replication.LeaderlessTime;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -15,21 +17,24 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 final class LeaderContactTracker {
     private boolean heard;
     private long lastNanos;
+    private long heardTerm;
+    private Optional<LeaderlessTime> leaderless = Optional.empty();
 
     /** Samples the Ratis role information at {@code nowNanos}. */
-    synchronized void sample(RoleInfoProto role, boolean leaderKnown, boolean leadsAndIsReady, long nowNanos) {
+    synchronized void sample(
+            RoleInfoProto role, boolean leaderKnown, boolean leadsAndIsReady, long term, long nowNanos) {
         switch (role.getRole()) {
             case LEADER -> {
                 // The outage lasts until the elected leader is ready.
                 if (leadsAndIsReady) {
-                    remember(nowNanos);
+                    remember(term, nowNanos);
                 }
             }
             case FOLLOWER -> {
                 FollowerInfoProto follower = role.getFollowerInfo();
                 if (leaderKnown && follower.hasLeaderInfo()) {
                     long elapsed = follower.getLeaderInfo().getLastRpcElapsedTimeMs();
-                    remember(nowNanos - TimeUnit.MILLISECONDS.toNanos(elapsed));
+                    remember(term, nowNanos - TimeUnit.MILLISECONDS.toNanos(elapsed));
                 }
             }
             default -> {
@@ -38,11 +43,22 @@ final class LeaderContactTracker {
         }
     }
 
-    private void remember(long nanos) {
+    private void remember(long term, long nanos) {
+        if (term > heardTerm) {
+            long millis = silentMillis(nanos);
+            if (!heard || millis >= LeaderlessTime.SHORTEST_MILLIS) {
+                leaderless = Optional.of(new LeaderlessTime(heardTerm, term, millis));
+            }
+            heardTerm = term;
+        }
         if (!heard || nanos - lastNanos > 0) {
             heard = true;
             lastNanos = nanos;
         }
+    }
+
+    synchronized Optional<LeaderlessTime> leaderless() {
+        return leaderless;
     }
 
     /** Returns the time since the last leader contact, or 0 if there has never been one. */

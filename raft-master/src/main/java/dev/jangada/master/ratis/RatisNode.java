@@ -20,6 +20,7 @@ import dev.jangada.master.ratis.workaround.SlowHandshakes;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.HandshakeClient;
+import dev.jangada.master.replication.LeaderlessTime;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LeadershipListener;
@@ -518,6 +519,11 @@ public final class RatisNode implements Replica {
     /** Returns the handler for handshakes with other masters. */
     public PeerIdentityCheck identityCheck() {
         return identityCheck;
+    }
+
+    @Override
+    public Optional<LeaderlessTime> leaderless() {
+        return leaderContact.leaderless();
     }
 
     @Override

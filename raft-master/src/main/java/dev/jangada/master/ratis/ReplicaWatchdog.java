@@ -141,7 +141,8 @@ final class ReplicaWatchdog {
             return;
         }
         RoleInfoProto role = info.getRoleInfoProto();
-        leaderContact.sample(role, info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
+        leaderContact.sample(
+                role, info.getLeaderId() != null, tracker.readyTerm() != 0, info.getCurrentTerm(), System.nanoTime());
         tracker.reconcile(info.isLeader(), info.getCurrentTerm());
         electionTimeout.adjust(runningNanos);
         progress.sample(runningNanos);

@@ -252,6 +252,11 @@ public final class DirectReplica implements Replica {
     }
 
     @Override
+    public Optional<LeaderlessTime> leaderless() {
+        return Optional.empty();
+    }
+
+    @Override
     public ReplicaHealth health() {
         return new ReplicaHealth(Duration.ZERO, Duration.ZERO, Duration.ZERO);
     }

@@ -1,6 +1,7 @@
 package dev.jangada.master.replication;
 
 import com.codahale.metrics.Timer;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -40,6 +41,9 @@ public interface Replica extends ReplicatedCore, MasterGroup, AutoCloseable {
 
     /** Returns whether this master's disk and leader loop have been finishing their work. */
     ReplicaHealth health();
+
+    /** Returns this master's last time without a leader, or empty if none has ended. */
+    Optional<LeaderlessTime> leaderless();
 
     /**
      * Makes this master hand over if its leader loop is stuck.

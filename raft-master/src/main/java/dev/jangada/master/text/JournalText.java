@@ -4,6 +4,7 @@ import dev.jangada.core.access.Grant;
 import dev.jangada.core.journal.ClusterEvent;
 import dev.jangada.core.journal.JobChange;
 import dev.jangada.core.journal.Observation;
+import java.util.List;
 
 /** Describes the entries of the cluster's journal. Thread-safe. */
 public final class JournalText {
@@ -24,7 +25,8 @@ public final class JournalText {
                 "Worker " + it.worker()
                         + (it.isFinished()
                                 ? " is drained: nothing needs it any more."
-                                : " drains: it gets no new tasks.");
+                                : " is draining" + (it.user().isEmpty() ? "" : " at the request of " + it.user())
+                                        + ": it gets no new tasks.");
             case ClusterEvent.WorkerResumed it -> "Worker " + it.worker() + " gets tasks again.";
             case ClusterEvent.AccessChanged it ->
                 it.operator() + (it.isGiven() ? " has granted: " : " has revoked: ") + of(it.grant()) + ".";
@@ -38,6 +40,7 @@ public final class JournalText {
             case Observation.ProblemBegan it -> it.diagnosis();
             case Observation.ProblemEnded it -> problemEnded(it);
             case Observation.CallsRefused it -> callsRefused(it);
+            case Observation.Outage it -> outage(it);
             case Observation.MastersChanged it ->
                 "The masters are now " + String.join(", ", it.to()) + "; they were " + String.join(", ", it.from())
                         + ".";
@@ -99,6 +102,16 @@ public final class JournalText {
             case JOB_STALLED -> id + " is no longer reported as stalled.";
             default -> "The problem of " + id + " is over."; // The console ends no problem of another kind.
         };
+    }
+
+    private static String outage(Observation.Outage outage) {
+        List<String> masters = outage.masters();
+        return "The cluster had no leader for "
+                + (outage.millis() == 0 ? "an unknown time" : Phrases.duration(outage.millis()))
+                + (masters.isEmpty()
+                        ? ", although no master was seen to be down."
+                        : ": " + Phrases.and(masters) + (masters.size() == 1 ? " was" : " were")
+                                + " down or unreachable.");
     }
 
     private static String callsRefused(Observation.CallsRefused calls) {

@@ -120,7 +120,7 @@ public final class SampleCommands {
         Stream<Command> others = Stream.of(
                 new Command.SubmitJob("token", spec("words").with(ORIGIN)),
                 new Command.RegisterWorker(WORKER, "incarnation", profile(), 3, List.of(MAP_ATTEMPT)),
-                new Command.DrainWorker(WORKER),
+                new Command.DrainWorker(WORKER, "ana"),
                 new Command.Revoke("user/ana", 1_700_000_000_000L),
                 new Command.ChangeAccess("olga", new Grant("ana", Grant.Right.READ, "s3://shop/sales"), true),
                 new Command.ResumeWorker(WORKER),

@@ -1,5 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.console.view.Handovers;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.journal.EventKind;
 import dev.jangada.core.lifecycle.JobState;
@@ -46,7 +47,12 @@ public final class ClusterDiagnosis {
             ResponseHeader header, ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         MasterProblems group = new MasterProblems(masters);
         List<Problem> problems = new ArrayList<>(SharedCauses.merge(problems(state, soft, masters, nowMillis), state));
-        if (header.getStale()) {
+        Optional<Problem> handover = Handovers.pending(state.journal(), nowMillis)
+                .filter(request -> header.getStale())
+                .flatMap(request -> group.handover(request, header.getMaster()));
+        if (handover.isPresent()) {
+            problems.add(handover.get());
+        } else if (header.getStale()) {
             problems.removeIf(group::isPartOfNoLeader);
             problems.add(0, group.noLeader(header.getMaster()));
         }
@@ -72,7 +78,8 @@ public final class ClusterDiagnosis {
                 .setLastEvent(state.journal().lastSequence());
         WorkerProblems.margin(active).ifPresent(status::addMargins);
         boolean isHealthy = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
-        return status.setSummary(isHealthy ? healthy(status) : problems.get(0)).build();
+        return status.setSummary(isHealthy ? handover.orElseGet(() -> healthy(status)) : problems.get(0))
+                .build();
     }
 
     /** Returns the number of tasks, in all jobs, that are waiting for a slot. */

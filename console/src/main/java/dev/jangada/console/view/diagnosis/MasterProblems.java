@@ -2,6 +2,7 @@ package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.journal.EventKind;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.master.replication.ReplicaHealth;
 import dev.jangada.master.text.Phrases;
 import dev.jangada.protocol.DiskProbe;
@@ -83,11 +84,30 @@ final class MasterProblems {
         return !reachesMajority() && problem.getKind().equals(EventKind.MASTER_UNREACHABLE.name());
     }
 
+    /** Returns the notice that replaces {@link #noLeader} while a requested transfer can still end in an election. */
+    Optional<Problem> handover(Observation request, String self) {
+        String from = Problems.id(request.subject());
+        boolean hasDied = !(request instanceof Observation.LeaderStopping)
+                && missing.stream().anyMatch(master -> master.getId().equals(from));
+        boolean isRecent = masters.stream()
+                .anyMatch(master -> master.getId().equals(self)
+                        && master.getLeaderSilentMillis() > 0
+                        && master.getLeaderSilentMillis() <= LEADER_SILENT_MILLIS);
+        return hasDied || !isRecent || !reachesMajority()
+                ? Optional.empty()
+                : Optional.of(Problem.newBuilder()
+                        .setSeverity(Severity.NOTICE)
+                        .setKind("HANDOVER")
+                        .setSubject("master")
+                        .setMessage("Master " + from + " is handing over its leadership. Jobs continue in a moment.")
+                        .build());
+    }
+
     /** Returns the problem that master {@code self} reports when it has no leader. */
     Problem noLeader(String self) {
         Problem.Builder problem = Problem.newBuilder()
                 .setSeverity(Severity.DOWN)
-                .setKind("NO_LEADER")
+                .setKind(EventKind.NO_LEADER.name())
                 .setSubject("master")
                 .setCommand(Problems.DOCTOR);
         masters.forEach(master -> problem.addOtherSubjects("master/" + master.getId()));

@@ -12,6 +12,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.AssignmentReason;
 import dev.jangada.core.cause.WorkerLoss;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.journal.Observation;
 import dev.jangada.core.report.Failure;
 import dev.jangada.core.report.WorkerProfile;
 import dev.jangada.core.state.Attempt;
@@ -264,6 +265,23 @@ class ClusterDiagnosisTest {
         assertThat(status().getSummary().getOtherSubjectsList()).contains("master/m1", "master/m2", "master/m3");
         assertThat(status().getMargins(0)).doesNotContain("is lost");
         assertNoRemovalIsAdvised();
+    }
+
+    @Test
+    void transferIsCalmUnlessItTakesLongOrTheLeaderDies() {
+        cluster.apply(new Command.RecordEvent(new Observation.TransferRequested("m1", "ana", "m2")));
+        header.setStale(true).setMaster("m2");
+        m1.setRole("FOLLOWER");
+        m2.setRole("CANDIDATE").setLeaderSilentMillis(300);
+        assertThat(problems()).containsExactly("NOTICE HANDOVER master");
+        assertThat(status().getSummary().getMessage()).startsWith("Master m1 is handing over");
+
+        m2.setLeaderSilentMillis(6_000);
+        assertThat(problems()).containsExactly("DOWN NO_LEADER master");
+
+        m2.setLeaderSilentMillis(300);
+        unreachable(m1);
+        assertThat(problems()).startsWith("DOWN NO_LEADER master");
     }
 
     @Test

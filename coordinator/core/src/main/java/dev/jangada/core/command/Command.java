@@ -69,8 +69,17 @@ public sealed interface Command {
         }
     }
 
-    /** Stops assigning tasks to a worker. Sent by an operator. The worker is retired once no job needs it. */
-    record DrainWorker(WorkerId worker) implements Command {}
+    /**
+     * Stops assigning tasks to a worker. Sent by an operator. The worker is retired once no job needs it.
+     *
+     * @param user that operator, for the journal; may be empty
+     */
+    record DrainWorker(WorkerId worker, String user) implements Command {
+        /** Creates the drain that no known user has asked for. */
+        public DrainWorker(WorkerId worker) {
+            this(worker, "");
+        }
+    }
 
     /**
      * Records that a worker's lease has expired. Sent by the leader's liveness policy. The worker's live attempts are

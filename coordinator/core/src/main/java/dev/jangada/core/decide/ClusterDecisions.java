@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.cluster.DateOffsets;
 import dev.jangada.core.cluster.Incarnation;
 import dev.jangada.core.cluster.TermRecord;
@@ -9,6 +10,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.journal.EventKind;
 import java.util.List;
 
 /**
@@ -93,6 +95,10 @@ final class ClusterDecisions {
     }
 
     static Reply record(CommandContext context, Command.RecordEvent command) {
+        if (command.observation().kind() == EventKind.NO_LEADER && context.format() < LogFormat.SECOND) {
+            // A master of the first release cannot decode it, and refuses it too.
+            return CommandContext.refused(Refusal.INVALID, "an outage is recorded only from log format 2 on");
+        }
         context.emit(new Event.EventRecorded(command.observation()));
         return CommandContext.accepted();
     }

@@ -3,6 +3,7 @@ package dev.jangada.core.decide;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.cause.WorkerLoss;
@@ -194,7 +195,8 @@ final class WorkerDecisions {
         }
         return switch (found.get().state()) {
             case ACTIVE -> {
-                context.emit(new Event.WorkerDraining(command.worker()));
+                String user = context.format() >= LogFormat.SECOND ? command.user() : "";
+                context.emit(new Event.WorkerDraining(command.worker(), Limits.truncate(user, Limits.SUBJECT_LENGTH)));
                 yield CommandContext.accepted();
             }
             case DRAINING -> CommandContext.accepted();

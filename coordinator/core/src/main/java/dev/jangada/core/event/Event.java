@@ -265,7 +265,7 @@ public sealed interface Event {
     record WorkerProfileChanged(WorkerId worker, WorkerProfile profile) implements Event {}
 
     /** A worker started draining and gets no new attempts. */
-    record WorkerDraining(WorkerId worker) implements Event {}
+    record WorkerDraining(WorkerId worker, String user) implements Event {}
 
     /** A worker became active again in its existing epoch. */
     record WorkerResumed(WorkerId worker) implements Event {}

@@ -90,8 +90,12 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /** A worker has started to drain, or has finished. */
-    record WorkerDrained(WorkerId worker, boolean isFinished) implements ClusterEvent {
+    /**
+     * A worker has started to drain, or has finished.
+     *
+     * @param user who has started it; empty at the end, without certificates, and if the worker itself has asked
+     */
+    record WorkerDrained(WorkerId worker, boolean isFinished, String user) implements ClusterEvent {
         @Override
         public EventKind kind() {
             return EventKind.WORKER_DRAINED;

@@ -53,5 +53,7 @@ public enum EventKind {
     /** A worker cannot reach another worker or a master. */
     LINK_DOWN,
     /** A job keeps failing attempts and makes no progress. */
-    JOB_STALLED
+    JOB_STALLED,
+    /** The cluster was without a leader. It needs log format 2. */
+    NO_LEADER
 }

@@ -66,6 +66,28 @@ public sealed interface Observation {
         }
     }
 
+    /**
+     * A majority of the masters had no leader before the current one.
+     *
+     * @param millis for how long; 0 if no master ran all that time
+     * @param masters those that were down or unreachable
+     */
+    record Outage(long millis, List<String> masters) implements Observation {
+        public Outage {
+            masters = names(masters);
+        }
+
+        @Override
+        public EventKind kind() {
+            return EventKind.NO_LEADER;
+        }
+
+        @Override
+        public String subject() {
+            return "master";
+        }
+    }
+
     /** The members of the Raft group have changed. */
     record MastersChanged(List<String> from, List<String> to) implements Observation {
         public MastersChanged {

@@ -45,12 +45,12 @@ final class JournalApplier {
         } else if (fact instanceof Event.WorkerFenced fenced && !fenced.wasSuspected()) {
             return new ClusterEvent.WorkerLost(fenced.worker().worker(), fenced.reason());
         } else if (fact instanceof Event.WorkerDraining draining) {
-            return new ClusterEvent.WorkerDrained(draining.worker(), false);
+            return new ClusterEvent.WorkerDrained(draining.worker(), false, draining.user());
         } else if (fact instanceof Event.WorkerResumed resumed) {
             return new ClusterEvent.WorkerResumed(resumed.worker());
         } else if (fact instanceof Event.WorkerRetired gone
                 && state.worker(gone.worker()).orElseThrow().isDrained()) {
-            return new ClusterEvent.WorkerDrained(gone.worker(), true);
+            return new ClusterEvent.WorkerDrained(gone.worker(), true, "");
         }
         return null;
     }

@@ -193,4 +193,43 @@ class FaultViewsIT {
             assertThat(OPERATOR.jangada("workers", "resume", "w1").code()).isZero();
         }
     }
+
+    @Test
+    void drainAndTransferAreCalmEvents() throws IOException {
+        String leader = cluster.leader();
+        String base = OPERATOR.url(leader) + "/v1/";
+        Browser browser = BROWSER.open(OPERATOR.link(leader) + "/events");
+        String user = OPERATOR.json(leader, "/v1/caller").path("name").asText();
+        OPERATOR.send("POST", base + "workers/w2/drain", "X-Jangada-Request", "test");
+        try {
+            browser.sees("tr", "worker draining", "w2 is draining at the request of " + user, "worker drained");
+        } finally {
+            OPERATOR.send("POST", base + "workers/w2/resume", "X-Jangada-Request", "test");
+        }
+
+        OPERATOR.send(
+                "POST", base + "masters/" + cluster.followers().getFirst() + "/lead", "X-Jangada-Request", "test");
+        browser.sees("tr", "was asked by " + user + " to transfer leadership");
+    }
+
+    @Test
+    void outageAppearsWithItsMastersWhenTheyAreBack() throws IOException {
+        String survivor = cluster.followers().getFirst();
+        List<String> victims =
+                cluster.masters().stream().filter(id -> !id.equals(survivor)).toList();
+        victims.forEach(cluster::kill);
+        try {
+            OperatorSession.soon()
+                    .until(() -> OPERATOR.json(survivor, "/v1/status").findValues("leaderSilentMillis").stream()
+                            .anyMatch(millis -> millis.asLong() > 5_000));
+        } finally {
+            victims.forEach(cluster::start);
+        }
+        cluster.awaitHealthy();
+
+        Browser browser = BROWSER.open(OPERATOR.link(survivor) + "/events");
+        browser.sees("h1", "no leader");
+        browser.sees("tr:has(.DOWN)", "The cluster had no leader for", victims.getFirst(), victims.getLast());
+        browser.inspect("events-after-outage");
+    }
 }
