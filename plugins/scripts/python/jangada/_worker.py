@@ -239,8 +239,9 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
     users = [frame for frame in frames if not frame.filename.startswith((sys.prefix, sys.base_prefix))]
     if users:
         text += f", at {_profile.line_name(users[-1].filename, users[-1].lineno)}"
-    if hasattr(error, "_jangada_subject"):
-        text += f", on {error._jangada_subject}"
+    subject = getattr(error, "_jangada_subject", "")
+    if subject:
+        text += f", on {subject}"
     elif hasattr(error, "_jangada_reads_ahead"):
         text += "".join(
             f", in map_partitions or before it; the last record read was {describe(each)}{task.place()}, but the cause"
@@ -248,12 +249,12 @@ def _failure(error: BaseException, task: _task.Task, reads: str) -> dict:
             for each in task.record()
         )
     elif not is_own:
-        text += "".join(
-            f", on the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}"
-            for each in task.record()
-        )
+        for each in task.record():
+            subject = f"the {'key' if reads == 'groups' else 'record'} {describe(each)}{task.place()}"
+            text += f", on {subject}"
     return {
         "error": text.encode("utf-8", "backslashreplace").decode(),
+        "record": subject.removeprefix("the record ").encode("utf-8", "backslashreplace").decode(),
         "permanent": isinstance(error, DefinitionError),
         "requirement": isinstance(error, TooManyErrors),
     }

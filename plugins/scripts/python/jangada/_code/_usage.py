@@ -20,6 +20,7 @@ _OF_THE_SHELL = re.compile(r"_|OLDPWD|SHLVL|JANGADA_.*")
 _CREDENTIAL = re.compile(
     r"(.*_)?((API|ACCESS|SECRET|PRIVATE)_?KEY(_ID)?|TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS)", re.IGNORECASE
 )
+_CREDENTIAL_VALUE = re.compile(r"://[^/:@]*:[^/@]+@|(password|pwd|secret|token)=", re.IGNORECASE)
 _ENVIRONMENT = re.compile(r"(os|posix)(\.(environb?|getenvb?)(\..*)?)?|.*\.expandvars")
 _ARGUMENTS = re.compile(r"sys(\.(orig_)?argv(\..*)?)?|(argparse(?!\.Namespace)|getopt|optparse|fileinput)(\..*)?")
 #: The names in known libraries that run code which the caller does not name.
@@ -160,3 +161,8 @@ def _gives_the_date(member: str, names: frozenset[str], code: Code | None) -> bo
     if member == "strftime":
         return not names & {*_CONVERSIONS, "strptime", "timetuple"}
     return not _TIMELESS.fullmatch(member)
+
+
+def is_credential(name: str, value: str) -> bool:
+    """Returns whether a named value looks like a password, a token or a key, or like a URL that has one."""
+    return bool(_CREDENTIAL.fullmatch(re.sub(r"[-.]", "_", name)) or _CREDENTIAL_VALUE.search(value))

@@ -13,6 +13,8 @@ from .._definition import _builder
 from .._errors import DefinitionError, JobFailed
 from . import _command
 
+_SHOWN_ARGUMENTS = 100
+_SHOWN_LENGTH = 300
 _SHOWN_RECORDS = 20
 _USAGE = """\
 usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTION...]
@@ -144,6 +146,22 @@ def _arguments(words: list[str]) -> dict[str, str]:
     return arguments
 
 
+def _shown(arguments: dict[str, str]) -> list[str]:
+    """Returns the options that let the console show the arguments. The masters store them, but no task reads them."""
+    from .._code._usage import is_credential
+
+    options = []
+    for name, value in sorted(arguments.items())[:_SHOWN_ARGUMENTS]:
+        text = f"{name}={'***' if is_credential(name, value) else value}"
+        text = text if len(text) <= _SHOWN_LENGTH else text[:_SHOWN_LENGTH] + "..."
+        options.append(f"--arg=script.arg.{len(options)}={''.join(map(_printable, text))}")
+    return options
+
+
+def _printable(character: str) -> str:
+    return character if character.isprintable() else ascii(character)[1:-1]
+
+
 def _debug(define: Any, words: list[str]) -> None:
     from ._local import SecretFiles, run_local
     from ._shipping import take
@@ -175,7 +193,9 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
     from ._shipping import Shipment, take
 
     output = "".join(take(words, "--output", removes=False)[-1:])
-    plan, options = _builder.build(define, _arguments(words), output=output)
+    arguments = _arguments(words)
+    plan, options = _builder.build(define, arguments, output=output)
+    words[:0] = _shown(arguments)
     if take(words, "--skip-records"):
         raise DefinitionError(
             '--skip-records cannot skip records of Python functions: pass on_error="skip" to the operator or the reader'

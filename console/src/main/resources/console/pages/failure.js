@@ -44,12 +44,20 @@ function ofPython(log) {
   };
 }
 
+export const isScript = (job) => job.program.className === 'dev.jangada.scripts.ScriptJob';
+
+/** Returns the arguments that the user gave. The others of a script's job carry its plan, which the graph shows. */
+export const argumentsOf = (job) => (isScript(job)
+  ? job.arguments.filter(({ key }) => key.startsWith('script.arg.')).map(({ value }) => value.replace('=', ' = '))
+  : job.arguments.map(({ key, value }) => `${key} = ${value}`));
+
 /** Returns the task whose error failed a job, or null if the job has stopped for another reason. */
 function failedTask({ failure, taskError }) {
   const task = failure?.taskFailed;
   if (!['PERMANENT_FAILURE', 'FAILURE_BUDGET_SPENT'].includes(task?.limit) || failure.outcomeUnknown) return null;
   const { job, stage, index, number } = task.attempt;
   return {
+    isPermanent: task.limit === 'PERMANENT_FAILURE',
     times: task.limit === 'PERMANENT_FAILURE' ? 1 : task.count,
     attempt: `${job}/${stage.toLowerCase()}/${index}/${number}`,
     worker: task.worker.worker,
@@ -70,8 +78,11 @@ export function failureOf(job) {
   if (!task) return null;
   const log = withoutEscapes(job.failureLogTail ?? '');
   const chain = job.failureException?.exceptions ?? [];
-  const isOfProcess = !chain.length || chain.some((thrown) => thrown.className.startsWith(PIPE_PACKAGE));
-  return { ...task, record: job.failureRecord, log, ...(isOfProcess ? ofPython(log) : ofJava(chain, log)) };
+  const isOfProcess = !chain.length || chain.some((each) => each.className.startsWith(PIPE_PACKAGE));
+  const thrown = isOfProcess ? ofPython(log) : ofJava(chain, log);
+  // Jangada itself has refused, as for an output that exists. Its message says what to do, and its stack would not help.
+  const isRefusal = task.isPermanent && !thrown?.source && chain[0]?.className.startsWith('dev.jangada.');
+  return { ...task, place: job.failureRecord, record: job.failureException?.recordText, log, ...(!isRefusal && thrown) };
 }
 
 const Scrolled = ({ label, children }) => html`<pre class="trace" tabindex="0" role="region" aria-label=${label}>${children}</pre>`;
@@ -79,12 +90,14 @@ const Scrolled = ({ label, children }) => html`<pre class="trace" tabindex="0" r
 export function Failure({ job, summary }) {
   const failure = failureOf(job);
   if (!failure) return null;
-  const { times, attempt, worker, message, log, type, text, cause, source, record, trace } = failure;
+  const { times, attempt, worker, message, log, type, text, cause, source, place, record, trace } = failure;
+  const given = argumentsOf(job);
   const parts = [
     ['exception', 'Exception', type && html`<p class="exception"><strong>${type}</strong>${text && `: ${text}`}</p>${cause && html`<p>Caused by <code>${cause}</code></p>`}`],
-    ['error', 'Error', !(type && record) && message !== text && message],
+    ['error', 'Error', !(type && place) && message !== text && message],
     ['source', 'Source line', source && html`<p><strong>${source.place}</strong>${source.method && html` <span class="quiet">in ${source.method}</span>`}</p>${source.code && html`<pre>${source.code}</pre>`}`],
-    ['record', 'Record', record && html`<code>${record}</code>`],
+    ['record', 'Record', (record || place) && html`${record && html`<pre>${record}</pre>`}${place && html`<p><code>${place}</code></p>`}`],
+    ['arguments', 'Arguments', given.length > 0 && given.map((each) => html`<p><code>${each}</code></p>`)],
     ['trace', 'Stack trace', trace && html`<${Scrolled} label="stack trace">${trace.map((line) => (line.isOwn ? html`<mark>${line.text}</mark>${'\n'}` : `${line.text}\n`))}<//>`],
     ['log', 'End of the log', !trace && log.trim() && html`<${Scrolled} label="end of the log">${log}<//>`],
     ['attempt', 'Attempt', html`<p><${Linked} text=${attempt} /> on ${worker}${times > 1 && `, the last of ${times} that failed`}</p>`],

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class Redactor {
     private static final String REDACTED = "(redacted)";
-    private static final Set<String> FIELDS = Set.of("value", "failure_log_tail", "exception_message");
+    private static final Set<String> FIELDS = Set.of("value", "failure_log_tail", "exception_message", "record_text");
 
     /** The fields with the error of a task or the place of its record, which sentences may quote. */
     private static final Set<String> QUOTED_FIELDS = Set.of("error", "where", "task_error", "failure_record");

@@ -82,6 +82,7 @@ final class ScriptOptions {
         JobRequest.Builder stable = request.toBuilder().clearArguments().clearArtifacts();
         request.getArgumentsList().stream()
                 .filter(argument -> !argument.getKey().startsWith(ScriptPlan.SCHEMAS))
+                .filter(argument -> !argument.getKey().startsWith(ScriptPlan.SHOWN))
                 .forEach(stable::addArguments);
         if (JobSettings.of(job).uploadsInputs() && JobSettings.of(job).inputs().equals(List.of(plan + ".input"))) {
             stable.clearInputs();

@@ -27,6 +27,9 @@ import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StagedStep;
 import dev.jangada.planner.transform.TaskOperators;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,10 @@ final class MapInput {
     private final Optional<RecordReader> given;
     private final long firstRecord;
     private final InputTracker tracker = new InputTracker();
+
+    private interface RecordSupplier {
+        Object get() throws IOException, TaskException;
+    }
 
     /** Created for the first batch. */
     private @Nullable ColumnPipeline columns;
@@ -134,7 +141,7 @@ final class MapInput {
             try {
                 first.accept(reader.record());
             } catch (Throwable e) {
-                throw failure(e, records, reader, pipeline);
+                throw failure(e, records, reader::record, reader, pipeline);
             }
             if (latch.isSet()) {
                 latch.check(); // User code caught the engine's exception.
@@ -149,7 +156,7 @@ final class MapInput {
         try {
             pipeline.drain();
         } catch (Throwable e) {
-            throw failure(e, records, reader, pipeline);
+            throw failure(e, records, () -> "", reader, pipeline);
         }
         tally.add(Counter.RECORDS_SKIPPED, skipped);
         boolean isGenerated = branch.source() instanceof SourceKind.Generated;
@@ -173,7 +180,8 @@ final class MapInput {
             try {
                 columns.consume(batch, records + batch.taken(), tally);
             } catch (Throwable e) {
-                throw failure(e, records + batch.taken() - 1, reader, pipeline);
+                long failed = records + batch.taken() - 1;
+                throw failure(e, failed, () -> readAgain(failed), reader, pipeline);
             }
             records += batch.taken();
             reportProgress(reader);
@@ -190,28 +198,63 @@ final class MapInput {
                         (double) reader.bytesRead() / Math.max(1, task.split().bytes())));
     }
 
-    /** Attributes an exception to the current record, or to the earlier one for which a batch has failed. */
-    private UserCodeException failure(Throwable thrown, long current, RecordReader reader, Pipeline pipeline)
+    /**
+     * Attributes an exception to the current record, or to the earlier one for which a batch has failed.
+     *
+     * @param record supplies the current record
+     */
+    private UserCodeException failure(
+            Throwable thrown, long current, RecordSupplier record, RecordReader reader, Pipeline pipeline)
             throws IOException, TaskException {
         latch.check();
         Optional<InputTracker.Failure> earlier = tracker.failure();
         if (earlier.isPresent()) {
-            long record = earlier.get().record();
-            return UserCodeException.atRecord(
-                    FAILED, record, describe(record), earlier.get().cause());
+            long position = earlier.get().record();
+            try (RecordReader again = open()) {
+                advance(again, position);
+                return UserCodeException.atRecord(
+                        FAILED,
+                        position,
+                        LocatedTaskContext.describe(again),
+                        text(again::record),
+                        earlier.get().cause());
+            }
         }
         String location = LocatedTaskContext.describe(reader);
         pipeline.checkOperators(location);
-        return UserCodeException.atRecord(FAILED, current, location, thrown);
+        return UserCodeException.atRecord(FAILED, current, location, text(record), thrown);
     }
 
-    /** Reads the split again to describe an earlier record. Remembering each location would slow down every task. */
-    private String describe(long record) throws IOException, TaskException {
+    /** Returns the text of a row of a batch, which has only the columns that the functions read. */
+    private String readAgain(long position) throws IOException, TaskException {
         try (RecordReader again = open()) {
-            for (long read = firstRecord; read <= record && again.next(); read++) {
-                environment.cancellation().check();
-            }
-            return LocatedTaskContext.describe(again);
+            advance(again, position);
+            return text(again::record);
+        }
+    }
+
+    /** Moves a new reader to an earlier record. Remembering each record would slow down every task. */
+    private void advance(RecordReader again, long position) throws IOException, TaskException {
+        for (long read = firstRecord; read <= position && again.next(); read++) {
+            environment.cancellation().check();
+        }
+    }
+
+    /** Returns an empty string if the record cannot be read or printed, because that must not hide the failure. */
+    private static String text(RecordSupplier record) {
+        try {
+            return switch (record.get()) {
+                case Object[] fields -> Arrays.deepToString(fields);
+                case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
+                case Object other -> Objects.requireNonNullElse(other.toString(), "");
+            };
+        } catch (IOException
+                | TaskException
+                | RuntimeException
+                | LinkageError
+                | AssertionError
+                | StackOverflowError _) {
+            return "";
         }
     }
 }

@@ -286,7 +286,7 @@ public final class ReduceRunner {
         latch.check();
         String group = spec.describeGroup(KeyText.of(spec.keyType(), key, 0, length));
         pipeline.checkOperators(group);
-        return UserCodeException.atRecord(spec.reduceFailurePrefix(), SkipMode.hash(key, length), group, thrown);
+        return UserCodeException.atRecord(spec.reduceFailurePrefix(), SkipMode.hash(key, length), group, "", thrown);
     }
 
     /** Returns an emitter that writes the output of the reduce function directly to a part. */

@@ -143,8 +143,11 @@ class BatchesTest {
                                 .map(sale -> 1 / (sale.id() - 1_500))
                                 .writeText(),
                         storage))
-                .isInstanceOf(UserCodeException.class)
-                .hasMessageContaining("row 1501");
+                .hasMessageContaining("row 1501")
+                .isInstanceOfSatisfying(
+                        UserCodeException.class, // With the columns that the function does not read.
+                        failure -> assertThat(failure.recordText())
+                                .isEqualTo(sale(1_500).toString()));
     }
 
     @ParameterizedTest

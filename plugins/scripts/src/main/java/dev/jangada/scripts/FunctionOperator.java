@@ -211,9 +211,10 @@ final class FunctionOperator implements Operator<Utf8, Utf8> {
         if (error.isPresent() && last.flag("requirement")) {
             throw new RequirementFailedException(error.get());
         } else if (error.isPresent()) {
-            throw last.flag("permanent")
+            CommandException failure = last.flag("permanent")
                     ? CommandException.permanent(error.get())
                     : CommandException.retryable(error.get());
+            throw failure.on(last.find("record").map(JsonValue::text).orElse(""));
         } else if (!last.find("count").map(PlanNode::integer).equals(Optional.of(received))) {
             throw violation("wrote " + received + " records, which its last frame does not confirm");
         }

@@ -28,6 +28,9 @@ public final class ScriptPlan {
     /** The prefix of the arguments that hold the schemas of data sets. */
     public static final String SCHEMAS = "script.schemas.";
 
+    /** The prefix of the arguments that only show the user's own, as NAME=VALUE. The plan was built from those. */
+    public static final String SHOWN = "script.arg.";
+
     private static final String VARIABLE = "script.env.";
     private static final String SECRET = "script.secret.";
 
@@ -64,6 +67,9 @@ public final class ScriptPlan {
         for (int i = 1; arguments.asMap().containsKey(PIECE + i); i++) {
             text.append(arguments.string(PIECE + i));
         }
+        for (int i = 0; arguments.asMap().containsKey(SHOWN + i); i++) {
+            var unused = arguments.string(SHOWN + i); // An argument that is never read counts as unknown.
+        }
         return new ScriptPlan(text.toString());
     }
 
@@ -93,9 +99,9 @@ public final class ScriptPlan {
         return arguments;
     }
 
-    /** Returns whether an argument holds a part of the plan, or the schemas of a data set. */
+    /** Returns whether an argument holds a part of the plan, what it was built from, or the schemas of a data set. */
     static boolean isOfPlan(String argument) {
-        return argument.startsWith(PIECE) || argument.startsWith(SCHEMAS);
+        return argument.startsWith(PIECE) || argument.startsWith(SCHEMAS) || argument.startsWith(SHOWN);
     }
 
     /** Returns the key schema and the value schema that a data set had at submission, or empty if it did not exist. */

@@ -31,6 +31,7 @@ public final class Outcomes {
     /** The maximum length of a record's location, in characters. */
     public static final int WHERE_LENGTH = 300;
 
+    private static final int RECORD_LENGTH = 1_000;
     private static final int MAX_EXCEPTIONS = 8;
     private static final int MAX_FRAMES = 64;
     private static final int EXCEPTION_BYTES = 64 << 10;
@@ -76,14 +77,18 @@ public final class Outcomes {
 
     /**
      * Returns a copy of a failure that describes an exception. Of a long chain, it keeps the start and the root cause.
+     *
+     * @param recordText the record on which it was thrown, or an empty string
      */
-    public static Outcome withException(Outcome failed, Throwable thrown) {
+    public static Outcome withException(Outcome failed, Throwable thrown, String recordText) {
+        String start = head(recordText, RECORD_LENGTH);
+        String record = PrintableText.ofLines(start) + (start.length() >= RECORD_LENGTH - 1 ? "…" : "");
         List<Throwable> chain = new ArrayList<>(Causes.of(thrown).distinct().toList());
         if (chain.size() > MAX_EXCEPTIONS) {
             chain.subList(MAX_EXCEPTIONS - 1, chain.size() - 1).clear();
         }
         for (int frames = MAX_FRAMES; frames > 0; frames /= 2) {
-            ExceptionChain.Builder encoded = ExceptionChain.newBuilder();
+            ExceptionChain.Builder encoded = ExceptionChain.newBuilder().setRecordText(record);
             for (Throwable each : chain) {
                 encoded.addExceptions(encode(each, frames));
             }

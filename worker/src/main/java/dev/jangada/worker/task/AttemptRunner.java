@@ -422,7 +422,7 @@ public final class AttemptRunner {
         Outcome outcome = !(thrown instanceof StorageException) && mayBeOutOfScope(message)
                 ? Outcomes.failed(attempt, failureCause.kind(), withScope(message), log.tail())
                 : failed(failureCause.kind(), message);
-        outcome = Outcomes.withException(outcome, Throwables.readable(reported));
+        outcome = Outcomes.withException(outcome, Throwables.readable(reported), FailureClassifier.recordText(thrown));
         outcome = FailureClassifier.isStorageFull(thrown) ? Outcomes.withFullStorage(outcome) : outcome;
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(

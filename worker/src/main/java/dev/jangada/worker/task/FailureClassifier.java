@@ -112,6 +112,14 @@ final class FailureClassifier {
                 .findFirst();
     }
 
+    /** Returns the record on which the job's code has failed, or an empty string. A command knows its own best. */
+    static String recordText(Throwable thrown) {
+        if (thrown.getCause() instanceof CommandException command) {
+            return command.recordText();
+        }
+        return thrown instanceof UserCodeException user ? user.recordText() : "";
+    }
+
     private static String advice(Throwable thrown) {
         return LinkageAdvice.forFailure(thrown).map(remedy -> "; " + remedy).orElse("");
     }

@@ -54,6 +54,7 @@ class FailureClassifierTest {
                 "the map function failed at",
                 0,
                 "file a.txt, byte offset 0",
+                "",
                 new JobDefinitionException("use another pattern"));
         assertThat(FailureClassifier.classify(thrown, SITE, false).kind()).isEqualTo(FailureKind.PERMANENT);
         assertThat(FailureClassifier.classify(thrown, SITE, true).kind()).isEqualTo(FailureKind.USER_CODE);
@@ -62,7 +63,11 @@ class FailureClassifierTest {
     @Test
     void refusalOfACheckIsNeverSkipped() {
         Throwable thrown = UserCodeException.atRecord(
-                "the reduce function failed at", 0, "the key a", Checks.refusal(Check.MERGE, "it is not associative"));
+                "the reduce function failed at",
+                0,
+                "the key a",
+                "",
+                Checks.refusal(Check.MERGE, "it is not associative"));
 
         assertThat(FailureClassifier.classify(thrown, SITE, true).kind()).isEqualTo(FailureKind.PERMANENT);
     }

@@ -51,10 +51,11 @@ public final class IncidentJobs {
     public static final class Prices implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
+            String currency = job.arguments().string("currency", "sum");
             job.read(Text.utf8())
                     .flatMapToPairs(Type.STRING, Type.LONG, (line, out) -> {
                         System.out.println("reading " + line);
-                        out.emit("sum", Long.parseLong(line.toString()));
+                        out.emit(currency, Long.parseLong(line.toString()));
                     })
                     .sum()
                     .writeText();
