@@ -3,20 +3,21 @@ import { html } from '../preact.js';
 import { to } from '../address.js';
 import { live, report, useGet } from '../api.js';
 import { bytes, count, number, time } from '../format.js';
-import { Card, Facts, Pending, Table, Summary, Waiting, outputText } from '../parts.js';
+import { Card, Facts, Gaps, Pending, Table, Summary, Waiting, outputText } from '../parts.js';
 
-const isNumeric = (table, column) => table.rows.every((row) => /^(-?\d[\d.E-]*|null|)$/.test(row.cells[column]));
+const isNumeric = (table, column) => table.rows.every((row) => /^(-?\d[\d.E-]*|NaN|-?Infinity|)$/.test(row.cells[column]));
 
 const Records = ({ of }) => html`
   ${of.name && html`<h3>${of.name}</h3>`}
   ${of.rows.length > 0 && html`
     <div class="sheet" tabindex="0" role="region" aria-label="first records ${of.name}">
       <table>
-        <thead><tr>${of.columns.map((name, at) => html`<th class=${isNumeric(of, at) ? 'number' : ''}>${name}</th>`)}</tr></thead>
-        <tbody>${of.rows.map((row) => html`<tr>${row.cells.map((cell, at) => html`<td class=${isNumeric(of, at) ? 'number' : ''}>${cell}</td>`)}</tr>`)}</tbody>
+        <thead><tr>${of.columns.map((name, at) => html`<th class=${isNumeric(of, at) ? 'number' : ''}>${name}${of.types?.[at] && html`<div class="type">${of.types[at]}</div>`}</th>`)}</tr></thead>
+        <tbody>${of.rows.map((row) => html`<tr>${row.cells.map((cell, at) => html`<td class=${isNumeric(of, at) ? 'number' : ''}>${row.missing?.includes(at) ? html`<i class="missing">missing</i>` : cell}</td>`)}</tr>`)}</tbody>
       </table>
     </div>`}
-  ${(of.error || !of.rows.length) && html`<p class="quiet">${of.error ? `No further records can be shown: ${of.error}.` : 'There are no records.'}</p>`}`;
+  ${of.gaps?.length > 0 && html`<p class="quiet">${of.gaps.join(' ')}</p>`}
+  ${(of.error || !(of.rows.length || of.gaps?.length)) && html`<p class="quiet">${of.error ? `No further records can be shown: ${of.error}.` : 'There are no records.'}</p>`}`;
 
 /** Reads from the storage again after an event, such as the end of a job, and every `seconds`, because other programs write too. */
 const useStored = (path, seconds, version = '') => useGet(path, {}, { version: `${version} ${live.status.lastEvent}`, restSeconds: 3, seconds: report ? 0 : seconds });
@@ -29,6 +30,7 @@ function Preview({ title, path, facts, job, version }) {
       ${data?.job && data.job !== job && html`<p class="tone DEGRADED">${data.job} has replaced this output since. These are its records.</p>`}
       ${job && data && !data.job && html`<p class="quiet">This directory has no manifest, so another program may have changed it since.</p>`}
       ${data ? data.tables.map((table) => html`<${Records} of=${table} />`) : html`<${Waiting} error=${error} />`}
+      <${Gaps} of=${data?.gaps ?? []} />
       ${data?.tables.length === 0 && html`<p class="quiet">There are no records.</p>`}
     <//>`;
 }

@@ -7,6 +7,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.engine.input.FileScan;
 import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.user.LocatedTaskContext;
 import dev.jangada.storage.InputFile;
@@ -72,7 +73,8 @@ public final class CatCommand implements Callable<Integer> {
             List<InputFile> listed = FileOptions.list(input);
             InputFile.notes(listed).forEach(note -> terminal.printMessage(note.sentence()));
             listed.stream()
-                    .collect(Collectors.groupingBy(CatCommand::tableOf, LinkedHashMap::new, Collectors.toList()))
+                    .collect(Collectors.groupingBy(
+                            file -> FileScan.tableOf(file.displayName()), LinkedHashMap::new, Collectors.toList()))
                     .values()
                     .forEach(files -> tables.add(new LocalFiles(files)));
         }
@@ -87,14 +89,6 @@ public final class CatCommand implements Callable<Integer> {
             flush();
         }
         return ExitCode.SUCCEEDED;
-    }
-
-    /** The named outputs of a job are different tables, and the partitions of a table are not. */
-    private static List<String> tableOf(InputFile file) {
-        List<String> names = List.of(file.displayName().split("/", -1));
-        return names.subList(0, names.size() - 1).stream()
-                .filter(name -> name.indexOf('=') <= 0)
-                .toList();
     }
 
     private boolean print(FormatReader reader, boolean skipsBadRows) {

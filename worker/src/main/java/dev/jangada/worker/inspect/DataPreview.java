@@ -1,7 +1,5 @@
 package dev.jangada.worker.inspect;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import dev.jangada.common.ExternalTable;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.HashPartition;
@@ -11,10 +9,7 @@ import dev.jangada.data.Snapshot;
 import dev.jangada.data.StoredObject;
 import dev.jangada.data.Version;
 import dev.jangada.data.Warehouse;
-import dev.jangada.engine.input.FileRange;
-import dev.jangada.engine.input.FormatReader;
-import dev.jangada.engine.input.Split;
-import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.input.FileScan;
 import dev.jangada.formats.RowView;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;
@@ -24,7 +19,6 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.ListDataSetsResponse;
 import dev.jangada.protocol.v1.PreviewResponse;
-import dev.jangada.protocol.v1.PreviewTable;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Storage;
@@ -33,19 +27,17 @@ import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.access.PathRights;
 import dev.jangada.worker.attempt.Outcomes;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists data sets and reads the first records of outputs. It parses files that jobs have written, so it runs where the
@@ -54,17 +46,6 @@ import java.util.TreeMap;
 public final class DataPreview {
     private static final int MAX_DATA_SETS = 1_000;
     private static final int MAX_TABLES = 8;
-    private static final int MAX_ROWS = 20;
-    private static final int MAX_COLUMNS = 50;
-    private static final int MAX_CELL_LENGTH = 200;
-
-    /** The limit for the cells of one table. */
-    private static final int MAX_TABLE_LENGTH = 32 << 10;
-
-    /** Many parts can be empty, and each one costs a request to the storage. */
-    private static final int MAX_FILES = 50;
-
-    private static final JsonFactory JSON = new JsonFactory();
 
     private DataPreview() {}
 
@@ -96,7 +77,7 @@ public final class DataPreview {
                 .build();
     }
 
-    private static String message(Exception e) {
+    static String message(Exception e) {
         return Outcomes.head(Objects.requireNonNullElse(e.getMessage(), e.toString()), 1_000)
                 .replaceFirst("\\.$", "");
     }
@@ -142,8 +123,9 @@ public final class DataPreview {
             list.addDataSetsBuilder()
                     .setName(each.getKey())
                     .setOwner(version.owner())
-                    .setKeyType(cell(version.schemas().keys().toString()))
-                    .setValueType(cell(version.schemas().values().toString()))
+                    .setKeyType(PreviewRows.shortened(version.schemas().keys().toString()))
+                    .setValueType(
+                            PreviewRows.shortened(version.schemas().values().toString()))
                     .setVersion(version.number())
                     .setWrittenAtMillis(version.time().toEpochMilli())
                     .setRecords(version.records())
@@ -164,11 +146,11 @@ public final class DataPreview {
             return forbidden("the data set " + address.name(), dataSet.version().owner());
         }
         Schemas schemas = dataSet.schemas();
-        Rows rows = new Rows("");
-        for (Iterator<HashPartition> parts = dataSet.partitions().iterator(); parts.hasNext() && !rows.isFull(); ) {
+        PreviewRows rows = new PreviewRows();
+        for (Iterator<HashPartition> parts = dataSet.partitions().iterator(); parts.hasNext() && !rows.hasMore(); ) {
             try (ObjectCursor objects = dataSet.scan(parts.next())) {
-                for (StoredObject object = objects.next(); object != null && !rows.isFull(); object = objects.next()) {
-                    Map<String, String> row = new LinkedHashMap<>();
+                for (StoredObject object = objects.next(); object != null && !rows.hasMore(); object = objects.next()) {
+                    Map<String, @Nullable String> row = new LinkedHashMap<>();
                     row.put("key", schemas.keys().render(object.key()).toString());
                     row.put("value", schemas.values().render(object.value()).toString());
                     rows.add(row);
@@ -177,7 +159,7 @@ public final class DataPreview {
         }
         return InspectionAnswer.newBuilder()
                 .setPreview(PreviewResponse.newBuilder()
-                        .addTables(rows.table())
+                        .addTables(rows.table(Map.of()))
                         .addTypes("key " + schemas.keys() + ", value " + schemas.values()))
                 .build();
     }
@@ -210,111 +192,36 @@ public final class DataPreview {
         }
         List<InputFile> files;
         try {
-            files = storage.list(path, "output");
+            files = storage.list(path, path);
         } catch (StorageException e) {
             if (writer.isPresent()) {
                 throw e;
             }
             return refusal(ErrorCode.WRONG_STATE, "there is no readable output at " + path + " any more");
         }
-        Map<String, List<InputFile>> byOutput = new TreeMap<>();
-        for (InputFile file : files) {
-            String[] names = file.displayName().split("/", -1);
-            boolean isNamed = names.length > 2 && !names[1].contains("=");
-            byOutput.computeIfAbsent(isNamed ? names[1] : "", name -> new ArrayList<>())
-                    .add(file);
-        }
-        PreviewResponse.Builder preview =
-                PreviewResponse.newBuilder().setJob(writer.map(JobIdentity::job).orElse(""));
-        byOutput.entrySet().stream()
+        PreviewResponse.Builder preview = tables(path, files, view.get());
+        return InspectionAnswer.newBuilder()
+                .setPreview(preview.setJob(writer.map(JobIdentity::job).orElse("")))
+                .build();
+    }
+
+    private static PreviewResponse.Builder tables(String path, List<InputFile> files, RowView view) {
+        int depth = FileScan.tableOf(path.replaceFirst("/*$", "/")).size();
+        Map<String, List<InputFile>> byName = files.stream()
+                .collect(Collectors.groupingBy(
+                        file -> FileScan.tableOf(file.displayName()).stream()
+                                .skip(depth)
+                                .collect(Collectors.joining("/")),
+                        TreeMap::new,
+                        Collectors.toList()));
+        PreviewResponse.Builder preview = PreviewResponse.newBuilder();
+        byName.entrySet().stream()
                 .limit(MAX_TABLES)
-                .forEach(output -> preview.addTables(table(output.getKey(), output.getValue(), view.get())));
-        return InspectionAnswer.newBuilder().setPreview(preview).build();
-    }
-
-    private static PreviewTable table(String name, List<InputFile> files, RowView view) {
-        Rows rows = new Rows(name);
-        for (InputFile file : files.stream()
-                .filter(each -> each.length() > 0)
-                .limit(MAX_FILES)
-                .toList()) {
-            Split whole = new Split(0, List.of(FileRange.of(file, 0, file.length())));
-            try (FormatReader reader = new FormatReader(view.format(), whole, Storages.byPath(), () -> {})) {
-                while (!rows.isFull() && reader.next()) {
-                    rows.add(cells(reader.record().toString()));
-                }
-            } catch (IOException | TaskException | RuntimeException e) {
-                return rows.table().toBuilder().setError(message(e)).build();
-            }
-            if (rows.isFull()) {
-                break;
-            }
+                .forEach(table -> preview.addTables(
+                        FilePreview.of(table.getValue(), view).setName(PreviewRows.shortened(table.getKey()))));
+        if (byName.size() > MAX_TABLES) {
+            preview.addGaps("Only the first " + MAX_TABLES + " of " + byName.size() + " tables are shown.");
         }
-        return rows.table();
-    }
-
-    /** Returns the members of a JSON object as text. A line of plain text is divided at its tabs. */
-    private static Map<String, String> cells(String row) throws IOException {
-        Map<String, String> cells = new LinkedHashMap<>();
-        try (JsonParser parser = JSON.createParser(row)) {
-            parser.nextToken();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                if (parser.nextToken().isStructStart()) {
-                    int begin = (int) parser.currentTokenLocation().getCharOffset();
-                    parser.skipChildren();
-                    cells.put(name, row.substring(begin, (int)
-                            parser.currentLocation().getCharOffset()));
-                } else if (name.equals("line") && parser.getText().contains("\t")) {
-                    String[] fields = parser.getText().split("\t", MAX_COLUMNS);
-                    for (int i = 0; i < fields.length; i++) {
-                        cells.put("field " + (i + 1), fields[i]);
-                    }
-                } else {
-                    cells.put(name, parser.getText());
-                }
-            }
-        }
-        return cells;
-    }
-
-    private static String cell(String text) {
-        return text.length() <= MAX_CELL_LENGTH ? text : Outcomes.head(text, MAX_CELL_LENGTH - 1) + "…";
-    }
-
-    /** Collects rows whose columns may differ. */
-    private static final class Rows {
-        private final String name;
-        private final Set<String> columns = new LinkedHashSet<>();
-        private final List<Map<String, String>> rows = new ArrayList<>();
-        private int length;
-
-        Rows(String name) {
-            this.name = name;
-        }
-
-        boolean isFull() {
-            return rows.size() >= MAX_ROWS || length >= MAX_TABLE_LENGTH;
-        }
-
-        void add(Map<String, String> row) {
-            Map<String, String> kept = new HashMap<>();
-            row.forEach((column, value) -> {
-                if (columns.contains(column) || (columns.size() < MAX_COLUMNS && columns.add(column))) {
-                    kept.put(column, cell(value));
-                    length += Math.min(MAX_CELL_LENGTH, value.length());
-                }
-            });
-            rows.add(kept);
-        }
-
-        PreviewTable table() {
-            PreviewTable.Builder table = PreviewTable.newBuilder().setName(name);
-            columns.forEach(column -> table.addColumns(cell(column)));
-            rows.forEach(row -> table.addRowsBuilder()
-                    .addAllCells(columns.stream()
-                            .map(column -> row.getOrDefault(column, ""))
-                            .toList()));
-            return table.build();
-        }
+        return preview;
     }
 }

@@ -10,6 +10,8 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
+import dev.jangada.integration.jobs.TableJobs;
+import dev.jangada.integration.support.Previews;
 import dev.jangada.testsupport.LongForm;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
@@ -73,6 +75,16 @@ abstract class StorageFaults {
         assertOutput(program, program + "-embedded");
         submit(program, program).await(Timeouts.LONG);
         assertOutput(program, program);
+    }
+
+    @Test
+    void previewShowsWhatCatPrints() throws Exception {
+        String id = cluster()
+                .client()
+                .run(Job.of(TableJobs.Sales.class).output(path("sales")))
+                .id();
+
+        Previews.assertShows(Previews.fetch(cluster(), id), commands().succeed("cat", path("sales")));
     }
 
     /** Replaces an existing output, because that includes all steps of publishing a new one. */

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -67,7 +68,7 @@ public record OperatorSession(JangadaCluster cluster) {
 
     /** Returns a login link to the console of a master. */
     public String link(String master) {
-        return url(master) + "/#login=" + login();
+        return url(master) + "/#login=" + login().orElseThrow();
     }
 
     /** Returns a link that logs in the user of a profile. The path of a page may be appended. */
@@ -85,17 +86,17 @@ public record OperatorSession(JangadaCluster cluster) {
                         cluster.data().resolve("user/" + nameAndRole));
     }
 
-    private String login() {
-        return LoginToken.of(MasterAddresses.parse(cluster.masterAddresses())
+    private Optional<String> login() {
+        return MasterAddresses.parse(cluster.masterAddresses())
                 .security()
                 .credentials()
-                .orElseThrow());
+                .map(LoginToken::of);
     }
 
     public <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return HTTP.send(
-                    request.header("Authorization", "Bearer " + login()).build(), body);
+            login().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+            return HTTP.send(request.build(), body);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -120,7 +120,8 @@ final class StepOutlines {
                         .setLine(loop.callSite().line())
                         .setMaxIterations(loop.maxIterations())
                         .setMayConverge(loop.hasStopCondition()));
-        if (node.getLast()) {
+        // The engine has the records of a script only as text, which says nothing about them.
+        if (node.getLast() && plan.graph().traits().statedCode().isEmpty()) {
             plan.graph().sinks().stream()
                     .limit(MAX_OUTPUTS)
                     .forEach(sink -> sink.types()
