@@ -1,13 +1,13 @@
 // One job: its state and actions, its overview, and the frame around its other views.
 import { html, useRef } from '../preact.js';
 import { to } from '../address.js';
-import { download, may, post, report, useGet } from '../api.js';
+import { download, live, may, post, report, useGet } from '../api.js';
 import { JobHistory } from '../charts.js';
 import { bytes, count, duration, number, time, words, zone } from '../format.js';
 import { Action, Card, Counters, Facts, Fix, Headline, Linked, Pending, Table, Waiting, inputText, isRuntimeJob, outputText, programText, toneOf, whileLive } from '../parts.js';
 import { Attempts, useAttempts } from './attempts.js';
 import { Output } from './data.js';
-import { Failure, failureOf } from './failure.js';
+import { Failure, argumentsOf, failureOf, isScript } from './failure.js';
 import { JobProgress, Labels, Progress } from './jobs.js';
 import { Logs } from './logs.js';
 import { Profile, Threads } from './profile.js';
@@ -17,7 +17,6 @@ import { Timeline } from './timeline.js';
 import { Totals } from './totals.js';
 
 const INPUTS_SHOWN = 20;
-const SCRIPT_JOB = 'dev.jangada.scripts.ScriptJob';
 /** A finding may quote only the start of a long message. */
 const FAILURE_PREFIX_LENGTH = 80;
 const NONE = [];
@@ -40,10 +39,11 @@ const Stages = ({ job }) => html`
     ]} />
   <//>`;
 
-/** The arguments of a script's job carry its plan, which the graph shows. Only its environment variables are the user's own. */
-const programFacts = ({ program, name, arguments: all }) => (program.className === SCRIPT_JOB
-  ? [['program', `${name} (script)`], ['environment', lines(all.filter(({ key }) => key.startsWith('script.env.')).map(({ value }) => value))]]
-  : [['program', programText(program)], ['arguments', lines(all.map(({ key, value }) => `${key} = ${value}`))]]);
+const programFacts = (job) => [
+  ['program', isScript(job) ? `${job.name} (script)` : programText(job.program)],
+  ['arguments', lines(argumentsOf(job))],
+  ['environment', lines(job.arguments.filter(({ key }) => isScript(job) && key.startsWith('script.env.')).map(({ value }) => value))],
+];
 
 const Definition = ({ job }) => html`
   <${Card} title="Definition">
@@ -75,16 +75,27 @@ const newToken = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 // A click after a failed request repeats its token, because that request may have submitted the job.
 let pageToken = newToken();
 
-function Actions({ job }) {
-  const { id, state, output } = job;
-  const appends = output?.dataSet?.mode === 'APPEND';
-  const overwrite = state === 'SUCCEEDED' && Boolean(output) && !appends;
-  const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${outputText(output)}.` : '';
+/** The leader decides whether the job can run again, and what that changes. */
+const useRerunCheck = (id) => useGet(`jobs/${id}/rerun-check`, {}, { version: live.status.lastEvent, seconds: 60 });
+
+function WhyNotAgain({ job }) {
+  const { data, error } = useRerunCheck(job.id);
+  return data?.refusal && !error && html`<p id="no-rerun" class="quiet">Run again is not offered, because <${Linked} text=${data.refusal} /></p>`;
+}
+
+function RunAgain({ job: { id, name } }) {
+  const { data, error } = useRerunCheck(id);
   const rerun = async () => {
-    const submitted = await post(`jobs/${id}/rerun`, { token: `${pageToken}-${id}`, overwrite });
+    const submitted = await post(`jobs/${id}/rerun`, { token: `${pageToken}-${id}`, overwrite: data.overwrite });
     pageToken = newToken();
     location.assign(to(`jobs/${submitted.job}`));
   };
+  if (!data || error) return html`<span hidden aria-busy=${!error}></span>`;
+  return !data.refusal && html`<${Action} label="Run again" question=${`Run ${id} (${name}) again? ${data.effect}`.trim()} act=${rerun} />`;
+}
+
+function Actions({ job }) {
+  const { id, state } = job;
   const resume = (keepResults) => post(`jobs/${id}/resume`, { 'changes.token': newToken(), 'changes.keepResults': keepResults });
   return html`
     <span class="row actions">
@@ -95,7 +106,7 @@ function Actions({ job }) {
         <${Action} label="Keep results and resume" question="Resume ${id}, and keep its finished work even if its inputs have changed?" act=${() => resume(true)} />`}
       ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
         <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
-      ${job.finishedAtMillis > 0 && !output?.result && !job.program.removal && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
+      ${job.finishedAtMillis > 0 && may('RerunJob', job) && html`<${RunAgain} job=${job} />`}
       ${!report && html`<${Action} label="Save report" onlyReads=${true} act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
     </span>`;
 }
@@ -194,6 +205,7 @@ export function Job({ job: id, view, filters }) {
         <${Actions} job=${job} />
       </div>
       ${!isExplainedBelow && html`<${Fix} of=${summary} />`}
+      ${['FAILED', 'CANCELLED'].includes(job.state) && may('RerunJob', job) && html`<${WhyNotAgain} job=${job} />`}
       ${!job.finishedAtMillis && html`<p id="progress" class="whole"><${JobProgress} of=${job} /></p>`}
       ${job.lastResume?.refused && SUSPENDED.includes(job.state) && html`<p class="tone DOWN">It was not resumed: ${job.lastResume.message}</p>`}
     </section>

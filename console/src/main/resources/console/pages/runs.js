@@ -1,7 +1,6 @@
 // How a job compares with its earlier runs.
 import { html, useMemo } from '../preact.js';
 import { to } from '../address.js';
-import { report } from '../api.js';
 import { Chart } from '../charts.js';
 import { bytes, compact, count, duration, number, time } from '../format.js';
 import { Card, Linked, Table } from '../parts.js';
@@ -28,7 +27,7 @@ function Earlier({ runs, usual }) {
   const x = useMemo(() => runs.map((run) => run.submittedAtMillis / 1000), [runs]);
   /** @type {[string, (run: Run) => unknown, string][]} */
   const columns = [
-    ['run', (run) => html`${report ? run.job : html`<a href=${to(`jobs/${run.job}`)}>${run.job}</a>`}${run.job === usual && ' (usual)'}`, 'plain'],
+    ['run', (run) => html`<a href=${to(`jobs/${run.job}`)}>${run.job}</a>${run.job === usual && ' (usual)'}`, 'plain'],
     ['submitted', (run) => time(run.submittedAtMillis), ''],
     ['time', (run) => duration(run.elapsedMillis), 'number'],
     ['input', (run) => bytes(run.inputBytes), 'number'],

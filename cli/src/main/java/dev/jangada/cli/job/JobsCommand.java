@@ -329,7 +329,9 @@ public final class JobsCommand {
 
     /** The options in which a rerun may differ from the first job. */
     static final class RerunOptions {
-        @Option(names = "--overwrite", description = "replace the existing output when the new job succeeds")
+        @Option(
+                names = "--overwrite",
+                description = "replace the output even if the first job could not, or a later job has written it")
         private boolean overwrite;
 
         @Mixin

@@ -71,6 +71,7 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
                     "Resume a paused or held job; changes.token makes the request idempotent"),
             post("/v1/jobs/{job}/priority", ClientGrpc.getSetJobPriorityMethod(), "Change the priority of a job"),
             post("/v1/jobs/{job}/rerun", ClientGrpc.getRerunJobMethod(), "Submit a job again"),
+            get("/v1/jobs/{job}/rerun-check", ClientGrpc.getCheckRerunMethod(), "Say whether a job can run again"),
             post("/v1/workers/{worker}/drain", ClientGrpc.getDrainWorkerMethod(), "Stop assigning tasks to a worker"),
             post(
                     "/v1/workers/{worker}/resume",

@@ -25,6 +25,12 @@ public record ExternalTable(String name, SortedMap<String, String> options) {
     /** This option takes the rest of the location as it is, so that SQL needs no escapes. */
     public static final String QUERY = "query";
 
+    /** The option with the columns by which a job updates the rows of a database. */
+    public static final String UPSERT = "upsert";
+
+    /** The start of the options that select the rows of a database that a job replaces. */
+    public static final String REPLACE = "replace.";
+
     private static final String DATABASE = "postgresql://";
     private static final String DATABASE_ALIAS = "postgres://";
 
@@ -87,11 +93,21 @@ public record ExternalTable(String name, SortedMap<String, String> options) {
 
     /** Returns the name of the secret in a location. It is empty if there is none, or if the location is invalid. */
     public static Optional<String> secretOf(String location) {
+        return ofValid(location).map(table -> table.options().get(SECRET));
+    }
+
+    /** Parses a location. The result is empty if it names no such table, or is invalid. */
+    public static Optional<ExternalTable> ofValid(String location) {
         try {
-            return Optional.ofNullable(parse(location).options().get(SECRET));
+            return isExternal(location) ? Optional.of(parse(location)) : Optional.empty();
         } catch (JobDefinitionException e) {
             return Optional.empty(); // The job's plan reports it.
         }
+    }
+
+    /** Returns whether a job replaces only the rows that the options select. */
+    public boolean replacesSomeRows() {
+        return options.keySet().stream().anyMatch(option -> option.equals(UPSERT) || option.startsWith(REPLACE));
     }
 
     public boolean appends() {

@@ -66,6 +66,7 @@ public final class Access {
                 "Client/SetJobPriority",
                 "Client/ResumeJob",
                 "Client/RerunJob",
+                "Client/CheckRerun",
                 "Client/GetJobLogs",
                 "Client/GetProfile",
                 "Client/GetThreadDump",

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  * @param keys the columns by which it updates existing rows; none unless it is an upsert
  */
 record LoadMode(boolean replaces, NavigableMap<String, String> matching, List<String> keys) {
-    private static final String UPSERT = "upsert";
-    private static final String REPLACE = "replace.";
 
     private static final String CHOICES = "give --append, or --overwrite to replace all rows, or add &upsert=COLUMN,..."
             + " or &replace.COLUMN=VALUE to its location";
@@ -38,12 +36,12 @@ record LoadMode(boolean replaces, NavigableMap<String, String> matching, List<St
                 Database.OPTIONS + "|append|upsert|replace\\..+", "secret, sslmode, append, upsert and replace.COLUMN");
         NavigableMap<String, String> matching = new TreeMap<>();
         location.options().forEach((option, value) -> {
-            if (option.startsWith(REPLACE)) {
-                PinnedTable.Column column = table.column(option.substring(REPLACE.length()));
+            if (option.startsWith(ExternalTable.REPLACE)) {
+                PinnedTable.Column column = table.column(option.substring(ExternalTable.REPLACE.length()));
                 matching.put(column.name(), spelled(column, value));
             }
         });
-        List<String> keys = Stream.ofNullable(location.options().get(UPSERT))
+        List<String> keys = Stream.ofNullable(location.options().get(ExternalTable.UPSERT))
                 .flatMap(names -> Stream.of(names.split(",", -1)))
                 .map(name -> table.column(name.strip()).name())
                 .toList();
@@ -69,7 +67,7 @@ record LoadMode(boolean replaces, NavigableMap<String, String> matching, List<St
                     column.type(), TextValues.parser(shape, Optional.empty()).apply(Utf8.of(value)));
         } catch (IllegalArgumentException e) {
             throw new JobDefinitionException(
-                    "the value of " + REPLACE + column.name() + " " + e.getMessage() + ": "
+                    "the value of " + ExternalTable.REPLACE + column.name() + " " + e.getMessage() + ": "
                             + PrintableText.quoted(value),
                     e);
         }

@@ -104,12 +104,17 @@ public final class SampleCluster {
     /** Submits and plans a reduce-only job with a failure budget of one. */
     public Job job(String submitter, Map<String, String> labels, int reduces) {
         JobId id = state().nextJobId();
-        TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
         JobSpec.Options options = new JobSpec.Options(2, 9, true, 0, 0, 0, 0, HoldPolicy.DEFAULT);
         JobSpec spec = new JobSpec(
                 "count", JobSpec.Program.builtIn("d"), List.of(), List.of(), List.of(), Optional.empty(), options);
+        apply(new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))));
+        return plan(id, reduces);
+    }
+
+    /** Gives a submitted job a plan with only reduce tasks, which publishes nothing. */
+    public Job plan(JobId id, int reduces) {
+        TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
         apply(
-                new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),
                 new Command.AssignAttempt(plan, W1, AssignmentReason.MAX_FREE_SLOTS),
                 new Command.CommitAttempt(
                         plan.attempt(0),

@@ -36,6 +36,7 @@ import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeGrantRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
+import dev.jangada.protocol.v1.CheckRerunResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.DownloadBackupRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
@@ -74,7 +75,6 @@ import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.UploadsResponse;
-import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Role;
 import io.grpc.StatusRuntimeException;
@@ -234,32 +234,28 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
-            JobRequest.Builder job = queries.readApplied(
-                    leader, at -> Codecs.SPEC.encode(at.job(id).spec()).toBuilder());
-            checkRerun(id, job.build(), request.getOverwrite());
+            String token = storedToken(
+                    Authorization.caller(),
+                    request.getToken().isEmpty() ? UUID.randomUUID().toString() : checked(request.getToken()),
+                    request.getRetry());
+            JobRequest.Builder job = queries.readApplied(leader, at -> {
+                Rerun rerun = new Rerun(at.state(), at.job(id));
+                Optional<String> refusal = rerun.refusal(request.getOverwrite());
+                // A repeated request gets its job, whatever has been written since.
+                if (refusal.isPresent() && jobOf(at.state(), token).isEmpty()) {
+                    throw Errors.exception(ErrorCode.WRONG_STATE, refusal.get());
+                }
+                return rerun.request(request.getOverwrite());
+            });
             if (request.getPriority() != JobPriority.JOB_PRIORITY_UNSPECIFIED) {
                 job.setPriorityValue(request.getPriorityValue());
             } else if (job.getPriority() == JobPriority.URGENT) {
                 job.setPriority(JobPriority.HIGH); // An operator made one run urgent, not every later one.
             }
-            // The first job's permission to overwrite does not extend to whatever is at its output by now.
-            if (job.getOutput().hasFiles()) {
-                job.getOutputBuilder().getFilesBuilder().setOverwrite(request.getOverwrite());
-            } else if (job.getOutput().hasDataSet()
-                    && job.getOutput().getDataSet().getMode() != WriteMode.APPEND) {
-                job.getOutputBuilder()
-                        .getDataSetBuilder()
-                        .setMode(request.getOverwrite() ? WriteMode.REPLACE : WriteMode.CREATE);
-            }
             boolean isOwn = Authorization.caller()
                     .map(user -> user.name().equals(job.getSubmitter()))
                     .orElse(true);
-            String token = storedToken(
-                    Authorization.caller(),
-                    request.getToken().isEmpty() ? UUID.randomUUID().toString() : checked(request.getToken()),
-                    request.getRetry());
-            job.setFingerprint(JobRequests.fingerprint(request))
-                    .putLabels(JobRequests.RERUN_LABEL, job.getLabelsOrDefault(JobRequests.RERUN_LABEL, id.value()));
+            job.setFingerprint(JobRequests.fingerprint(request));
             return submit(
                             leader,
                             token,
@@ -272,34 +268,35 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         });
     }
 
-    private static void checkRerun(JobId id, JobRequest job, boolean overwrite) {
-        String problem;
-        if (job.getProgram().hasRemoval()) {
-            problem = id + " deleted data: repeat the command that submitted it";
-        } else if (job.getOutput().hasResult()) {
-            problem = id + " returned its result to a client: repeat the command that submitted it";
-        } else if (job.getProgram().hasRuntime()) {
-            problem = "the driver of " + id
-                    + " has divided its input, which may have changed since: run the driver again";
-        } else if (overwrite
-                && job.getOutput().hasDataSet()
-                && job.getOutput().getDataSet().getMode() == WriteMode.APPEND) {
-            problem = id
-                    + " appends to a data set, and what it added cannot be replaced: remove --overwrite to"
-                    + " append again";
-        } else {
-            return;
-        }
-        throw Errors.exception(ErrorCode.WRONG_STATE, problem);
+    @Override
+    public void checkRerun(GetJobRequest request, StreamObserver<CheckRerunResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = ownedJob(leader, request.getJob());
+            CheckRerunResponse.Builder check =
+                    queries.readApplied(leader, at -> new Rerun(at.state(), at.job(id)).check());
+            List<String> needed = check.getRefusal().isEmpty()
+                    ? queries.readApplied(leader, at -> at.job(id).spec().artifacts())
+                    : List.of();
+            return artifacts
+                    .missing(needed, Optional.empty())
+                    .thenApply(missing -> (missing.isEmpty()
+                                    ? check
+                                    : check.clear().setRefusal(jarsAreGone(id)))
+                            .setHeader(guard.header())
+                            .build());
+        });
+    }
+
+    private static String jarsAreGone(JobId id) {
+        return "the masters delete the jars of a job an hour after it ends, or sooner to make room, so submit " + id
+                + " again with the command that first did";
     }
 
     private StatusRuntimeException withoutJars(JobId id, Throwable failure) {
         StatusRuntimeException refusal = Responses.status(guard, failure);
         return Errors.detailOf(refusal).map(ErrorDetail::getCode).equals(Optional.of(ErrorCode.MISSING_ARTIFACT))
-                ? Errors.exception(
-                        ErrorCode.WRONG_STATE,
-                        "the masters delete the jars of a job an hour after it ends, or sooner to make room, so submit "
-                                + id + " again with jangada run")
+                ? Errors.exception(ErrorCode.WRONG_STATE, jarsAreGone(id))
                 : refusal;
     }
 
@@ -486,7 +483,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             WorkerId worker = IdCodec.worker(request.getWorker());
-            return change(leader, new Command.DrainWorker(worker), StateQueries.ReadContext::workers);
+            String user = Authorization.caller().map(Identity::name).orElse("");
+            return change(leader, new Command.DrainWorker(worker, user), StateQueries.ReadContext::workers);
         });
     }
 

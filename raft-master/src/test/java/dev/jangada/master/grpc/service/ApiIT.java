@@ -205,7 +205,7 @@ class ApiIT {
     @Test
     void rerunDependsOnTheKindOfOutputAndNotOnItsPath() {
         assertThat(rerun(JobRequests.files("/w/_results/a", true), false))
-                .isEqualTo(JobRequests.files("/w/_results/a", false));
+                .isEqualTo(JobRequests.files("/w/_results/a", true));
         assertThat(rerun(JobRequests.dataSet("/w", "a", WriteMode.CREATE), true))
                 .isEqualTo(JobRequests.dataSet("/w", "a", WriteMode.REPLACE));
         assertThat(rerun(JobRequests.dataSet("/w", "b", WriteMode.APPEND), false))
