@@ -51,8 +51,11 @@ final class Outages {
         long from =
                 previous == null ? 0 : state.dates().date(previous.getValue().timeMillis());
         long to = state.dates().date(entry.timeMillis());
+        long previousTerm = previous != null && previous.getValue().event() instanceof ClusterEvent.Elected earlier
+                ? earlier.term()
+                : election.term() - 1;
         List<MasterInfo> leaderless = masters.stream()
-                .filter(master -> covers(master.getLeaderGap(), election.term()))
+                .filter(master -> isBetween(master.getLeaderGap(), previousTerm, election.term()))
                 .toList();
         List<MasterInfo> restarted = leaderless.stream()
                 .filter(master -> master.getLeaderGap().getFromTerm() == 0 && master.getStartedAtMillis() > from)
@@ -83,8 +86,9 @@ final class Outages {
         return Optional.of(new Observation.Outage(millis, missing));
     }
 
-    private static boolean covers(LeaderGap gap, long term) {
-        return gap.getFromTerm() < term && term <= gap.getToTerm();
+    /** A gap may end before {@code term}, with a leader that has failed before it could record its election. */
+    private static boolean isBetween(LeaderGap gap, long previousTerm, long term) {
+        return gap.getFromTerm() < term && gap.getToTerm() > previousTerm;
     }
 
     /** A link that has worked for less time than the outage lasted was down during it. */

@@ -70,6 +70,15 @@ class OutagesTest {
     }
 
     @Test
+    void leaderThatNeverBecameReadyDoesNotHideTheOutage() {
+        cluster.skipTerm();
+        cluster.elect("m2");
+
+        assertThat(record(master("m1", 2, 3, 40_000), master("m2", 2, 3, 40_000), down("m3")))
+                .endsWith("m3 was down or unreachable.");
+    }
+
+    @Test
     void restartOfAllMastersHasNoTime() {
         assertThat(record(started("m1", 59_000), started("m2", 59_000), started("m3", 62_000)))
                 .contains("an unknown time: m1, m2 and m3 were down");

@@ -74,9 +74,7 @@ final class TranscriptCommands {
             case "raise-format" -> new Command.RaiseFormat(Integer.parseInt(rest.get(0)));
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)), text(rest, 1));
-            case "outage" ->
-                new Command.RecordEvent(
-                        new Observation.Outage(Long.parseLong(rest.get(0)), rest.subList(1, rest.size())));
+            case "outage" -> outage(rest);
             case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
             case "grant", "ungrant" -> access(rest, words.get(0).equals("grant"));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
@@ -403,6 +401,11 @@ final class TranscriptCommands {
     private static WorkerRef worker(String text) {
         int at = text.indexOf('@');
         return new WorkerRef(new WorkerId(text.substring(0, at)), Long.parseLong(text.substring(at + 1)));
+    }
+
+    private static Command outage(List<String> words) {
+        List<String> masters = words.subList(1, words.size());
+        return new Command.RecordEvent(new Observation.Outage(Long.parseLong(words.get(0)), masters));
     }
 
     private static String text(List<String> words, int from) {

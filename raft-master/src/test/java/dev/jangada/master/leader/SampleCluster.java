@@ -87,6 +87,11 @@ public final class SampleCluster {
         apply(new Command.BeginTerm(master, 400));
     }
 
+    /** Passes over a term without a leader. */
+    public void skipTerm() {
+        term++;
+    }
+
     public void register(WorkerId worker) {
         apply(new Command.RegisterWorker(
                 worker,
