@@ -243,17 +243,19 @@ final class MapInput {
     /** Returns an empty string if the record cannot be read or printed, because that must not hide the failure. */
     private static String text(RecordSupplier record) {
         try {
-            return switch (record.get()) {
-                case Object[] fields -> Arrays.deepToString(fields);
-                case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
-                case Object other -> Objects.requireNonNullElse(other.toString(), "");
-            };
+            Object value = record.get();
+            if (value instanceof Object[] fields) {
+                return Arrays.deepToString(fields);
+            }
+            return value instanceof byte[] bytes
+                    ? new String(bytes, StandardCharsets.UTF_8)
+                    : Objects.requireNonNullElse(value.toString(), "");
         } catch (IOException
                 | TaskException
                 | RuntimeException
                 | LinkageError
                 | AssertionError
-                | StackOverflowError _) {
+                | StackOverflowError e) {
             return "";
         }
     }
