@@ -340,8 +340,7 @@ class JobViewsIT {
         String id;
         try (Jangada client = Jangada.connect(
                 ana + "@" + cluster.cluster().master(cluster.leader()).api())) {
-            id = client.submit(IncidentJobs.holding(cluster, "owned", 2).overwrite())
-                    .id();
+            id = client.submit(IncidentJobs.holding(cluster, "owned", 2)).id();
         }
         Browser browser = BROWSER.open(link(OPERATOR.person("bob/submit"), id));
         browser.sees("#caller", "bob");
