@@ -8,7 +8,7 @@ import { Card, Linked, Table } from '../parts.js';
 /**
  * @typedef {{job: string, submittedAtMillis: number, elapsedMillis: number, inputBytes: number, outputRecords: number}} Run
  * @typedef {{kind: string, millis: number, text: string}} Cause
- * @typedef {{runs: Run[], usual: string, verdict: string, causes: Cause[], code: string, warnings: string[]}} Comparison
+ * @typedef {{runs: Run[], usual: string, summary: string, causes: Cause[], code: string, warnings: string[]}} Comparison
  */
 
 /** @type {[string, 'elapsedMillis' | 'inputBytes' | 'outputRecords', (value: number) => string][]} */
@@ -44,7 +44,7 @@ function Earlier({ runs, usual }) {
 /** @param {{of?: Comparison}} props */
 export const Runs = ({ of }) => of && html`
   <${Card} title="Compared with earlier runs">
-    <p class=${of.usual ? '' : 'quiet'}>${of.verdict} <${Linked} text=${of.code} /></p>
+    <p class=${of.usual ? '' : 'quiet'}>${of.summary} <${Linked} text=${of.code} /></p>
     ${of.warnings.map((warning) => html`<p class="tone DEGRADED">${warning}</p>`)}
     ${of.causes.length > 0 && html`<${Causes} causes=${of.causes} />`}
     ${of.runs.length > 1 && html`<${Earlier} runs=${of.runs} usual=${of.usual} />`}

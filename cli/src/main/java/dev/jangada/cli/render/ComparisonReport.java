@@ -17,9 +17,10 @@ public final class ComparisonReport {
 
     private ComparisonReport() {}
 
-    /** Prints the verdict and the causes. A chart of the runs follows if this one stands out, or with all details. */
+    /** Prints the summary and the causes. A chart of the runs follows if this one stands out, or with all details. */
     public static void print(RunComparison comparison, boolean details, PrintStream out) {
-        out.println(comparison.getVerdict() + (comparison.getCode().isEmpty() ? "" : " " + comparison.getCode()));
+        out.println(comparison.getSummary()
+                + (comparison.getCode().isEmpty() ? "" : " " + PrintableText.ofLine(comparison.getCode())));
         comparison
                 .getCausesList()
                 .forEach(cause -> out.println("  +" + Format.duration(Duration.ofMillis(cause.getMillis())) + "  "

@@ -14,7 +14,7 @@ public final class LineTimes implements AutoCloseable {
     private static final int REPORTED_LINES = 3;
 
     /** Less is not worth a place in the masters' log. */
-    private static final long MIN_MILLIS = 100;
+    public static final long MIN_MILLIS = 100;
 
     private static final ThreadLocal<LineTimes> OF_THREAD = ThreadLocal.withInitial(LineTimes::new);
 
@@ -44,7 +44,7 @@ public final class LineTimes implements AutoCloseable {
                 .toList();
     }
 
-    /** Lets the thread's next attempt start anew. The attempt's thread must call it. */
+    /** Lets the thread's next attempt start without times. The attempt's thread must call it. */
     @Override
     public void close() {
         OF_THREAD.remove();

@@ -59,7 +59,7 @@ public final class RunHistory {
         comparison.addRuns(run.describe());
         if (earlier.size() < MIN_EARLIER_RUNS) {
             return comparison
-                    .setVerdict("A comparison needs " + MIN_EARLIER_RUNS + " earlier runs of this name, and there "
+                    .setSummary("A comparison needs " + MIN_EARLIER_RUNS + " earlier runs of this name, and there "
                             + (earlier.size() == 1 ? "is 1." : "are " + earlier.size() + "."))
                     .build();
         }
@@ -73,24 +73,21 @@ public final class RunHistory {
         String usually =
                 "the usual " + Phrases.duration(usual.elapsedMillis()) + " of its last " + earlier.size() + " runs.";
         if (Math.abs(excess) <= spread) {
-            comparison.setVerdict(took + ", which is within the spread around " + usually);
+            comparison.setSummary(took + ", which is within the spread around " + usually);
         } else {
-            comparison.setVerdict(took + ", which is " + Phrases.duration(Math.abs(excess))
+            comparison.setSummary(took + ", which is " + Phrases.duration(Math.abs(excess))
                     + (excess > 0 ? " more than " : " less than ") + usually);
         }
         if (excess > spread) {
-            comparison
-                    .addAllCauses(Slowdown.causes(run, usual))
-                    .setCode("The code "
-                            + (run.code().equals(usual.code()) ? "is the same as in " : "has changed since ")
-                            + usual.job().id() + ".");
+            comparison.addAllCauses(Slowdown.causes(run, usual)).setCode(run.changesSince(usual));
         }
         if (isSmall(Run::inputBytes)) {
             comparison.addWarnings("The input has only " + Phrases.bytes(run.inputBytes()) + ", against the usual "
                     + Phrases.bytes(median(Run::inputBytes)) + ". Data may be missing.");
         }
         if (isSmall(Run::outputRecords)) {
-            comparison.addWarnings("The output has only " + Phrases.count(run.outputRecords(), "record")
+            comparison.addWarnings("The output has "
+                    + (run.outputRecords() == 0 ? "no records" : "only " + Phrases.count(run.outputRecords(), "record"))
                     + ", against the usual " + Phrases.number(median(Run::outputRecords)) + ". Data may be missing.");
         }
         return comparison.setUsual(usual.job().id().value()).build();

@@ -1,6 +1,7 @@
 package dev.jangada.console.view.runs;
 
 import dev.jangada.common.CacheReport;
+import dev.jangada.common.LineTimes;
 import dev.jangada.core.progress.ResumeState;
 import dev.jangada.core.state.TimeMeter;
 import dev.jangada.core.summary.SlowLine;
@@ -51,12 +52,21 @@ record Slowdown(Run run, Run usual, TimeUse now, TimeUse then) {
     }
 
     private List<RunCause> causes() {
-        return parts().entrySet().stream()
-                .filter(part -> part.getValue() >= MIN_SHARE * (run.elapsedMillis() - usual.elapsedMillis()))
+        Map<Kind, Double> parts = parts();
+        long excess = run.elapsedMillis() - usual.elapsedMillis();
+        // What the run has saved elsewhere comes off all causes alike.
+        double scale = Math.min(
+                1,
+                excess
+                        / parts.values().stream()
+                                .mapToDouble(part -> Math.max(0, part))
+                                .sum());
+        return parts.entrySet().stream()
+                .filter(part -> scale * part.getValue() >= MIN_SHARE * excess)
                 .sorted(Map.Entry.<Kind, Double>comparingByValue().reversed())
                 .map(part -> RunCause.newBuilder()
                         .setKind(part.getKey().name())
-                        .setMillis(Math.round(part.getValue()))
+                        .setMillis((long) (scale * part.getValue()))
                         .setText(text(part.getKey()))
                         .build())
                 .toList();
@@ -86,7 +96,8 @@ record Slowdown(Run run, Run usual, TimeUse now, TimeUse then) {
         double cache = run.counter(CacheReport.MISSES) > usual.counter(CacheReport.MISSES)
                 ? Math.clamp(GROWTH * unsaved, 0, work)
                 : 0;
-        double input = Math.min(work - cache, GROWTH * (growth - 1) * usualWork);
+        double ofLines = lineMillisBeyond(GROWTH * growth) / now.parallelism();
+        double input = Math.clamp(work - cache - ofLines, 0, GROWTH * (growth - 1) * usualWork);
         Map<Kind, Double> parts = new EnumMap<>(Kind.class);
         parts.put(Kind.INPUT, input);
         parts.put(Kind.SLOTS, slots + now.waitingMillis() - then.waitingMillis());
@@ -97,6 +108,23 @@ record Slowdown(Run run, Run usual, TimeUse now, TimeUse then) {
         parts.put(Kind.CODE, work - cache - input);
         parts.put(Kind.PUBLISHING, publishing);
         return parts;
+    }
+
+    /** Returns the task time by which lines have grown beyond a factor. New code may have renumbered them. */
+    private double lineMillisBeyond(double factor) {
+        Map<String, Long> before = lineMillis(usual);
+        long unreported = Math.max(
+                LineTimes.MIN_MILLIS * usual.job().taken().work().tasks(),
+                run.code().equals(usual.code()) ? 0 : before.values().stream().reduce(0L, Math::max));
+        return run.job().slowLines().stream()
+                .mapToDouble(line ->
+                        line.millis() - factor * Math.max(unreported, before.getOrDefault(line.line(), 0L)))
+                .filter(millis -> millis > 0)
+                .sum();
+    }
+
+    private static Map<String, Long> lineMillis(Run of) {
+        return of.job().slowLines().stream().collect(Collectors.toMap(SlowLine::line, SlowLine::millis));
     }
 
     private double bytesRatio() {
@@ -175,14 +203,14 @@ record Slowdown(Run run, Run usual, TimeUse now, TimeUse then) {
 
     /** Returns the line that accounts for much of the added task time. It may have had another number before. */
     private Optional<String> slowerLine() {
-        Map<String, Long> before =
-                usual.job().slowLines().stream().collect(Collectors.toMap(SlowLine::line, SlowLine::millis));
+        Map<String, Long> before = lineMillis(usual);
         return run.job().slowLines().stream()
                 .map(line -> Map.entry(line, line.millis() - before.getOrDefault(line.line(), 0L)))
                 .max(Map.Entry.comparingByValue())
                 .filter(line -> 3 * line.getValue() >= now.workMillis() - then.workMillis())
                 .map(Map.Entry::getKey)
-                .map(line -> ": the tasks ran or waited for " + Phrases.duration(line.millis()) + " in " + line.line()
+                .map(line -> ": the tasks together ran or waited for " + Phrases.duration(line.millis()) + " in "
+                        + line.line()
                         + (before.containsKey(line.line())
                                 ? " instead of " + Phrases.duration(before.get(line.line()))
                                 : ""));

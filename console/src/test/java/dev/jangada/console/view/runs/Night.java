@@ -53,6 +53,7 @@ final class Night {
     int failingMaps;
     int cachedMaps;
     long blockedMillis;
+    long newLineMillis;
     long publishMillis = 200;
 
     private record Running(AttemptId id, long millis, long end) {}
@@ -79,7 +80,7 @@ final class Night {
                 "visits",
                 new JobSpec.Program.UserClass("Visits"),
                 List.of(jar),
-                List.of(),
+                List.of(new JobSpec.Argument("wait", String.valueOf(newLineMillis))),
                 List.of(),
                 Optional.of(JobSpec.Output.files("/out/" + id)),
                 JobSpec.Options.DEFAULT);
@@ -124,7 +125,9 @@ final class Night {
     private double millis(TaskId task) {
         return switch (task.kind()) {
             case MAP ->
-                task.index() < cachedMaps ? TICK : 4_000 * size * codeFactor + (task.index() == 5 ? blockedMillis : 0);
+                task.index() < cachedMaps
+                        ? TICK
+                        : newLineMillis + 4_000 * size * codeFactor + (task.index() == 5 ? blockedMillis : 0);
             case REDUCE -> (double) records(task) / 50;
             case PUBLISH -> publishMillis;
             default -> 300;
@@ -155,7 +158,7 @@ final class Night {
             case PUBLISH, ABORT, CHECK -> new AttemptResult.Done();
         };
         boolean isHot = task.kind() == TaskKind.REDUCE && task.index() == 0 && hotFactor > 1;
-        long inLine = task.kind() == TaskKind.MAP ? attempt.millis - Math.round(3_000 * size) : 0;
+        long inLine = task.kind() == TaskKind.MAP ? attempt.millis - newLineMillis - Math.round(3_000 * size) : 0;
         cluster.apply(new Command.CommitAttempt(
                 attempt.id,
                 worker,
@@ -163,6 +166,7 @@ final class Night {
                 new AttemptStatistics(attempt.millis, isHot ? "\"guest\"" : "", isHot ? records(task) * 9 / 10 : 0),
                 List.of(
                         new SlowLine("Visits.java:17", inLine),
+                        new SlowLine("Visits.java:30", task.kind() == TaskKind.MAP ? newLineMillis : 0),
                         new SlowLine("Visits.java:9", task.kind() == TaskKind.MAP ? 900 : 0))));
     }
 

@@ -1,7 +1,6 @@
 package dev.jangada.console.view.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.jangada.console.view.explain.JobExplanation;
@@ -68,6 +67,11 @@ class RunHistorySimTest {
                     night.size = 1.3;
                     night.codeFactor = 4;
                 }),
+                plant("CODE", "in Visits.java:30", night -> night.codeFactor = 0.75, night -> {
+                    night.size = 5;
+                    night.codeFactor = 0.2;
+                    night.newLineMillis = 16_000;
+                }),
                 plant("PUBLISHING", "Publishing took", USUAL, night -> night.publishMillis = 30_000));
     }
 
@@ -92,7 +96,7 @@ class RunHistorySimTest {
                             .mapToLong(RunCause::getMillis)
                             .sum())
                     .as("seed %d: %s", seed, found)
-                    .isCloseTo(excess, within(excess / 5));
+                    .isBetween(excess * 4 / 5, excess);
         }
     }
 
@@ -102,7 +106,7 @@ class RunHistorySimTest {
             RunComparison found = compare(run(USUAL));
             assertThat(found.getCausesList()).isEmpty();
             assertThat(found.getWarningsList()).isEmpty();
-            assertThat(found.getVerdict()).contains(i < 3 ? "needs 3 earlier runs" : "within the spread");
+            assertThat(found.getSummary()).contains(i < 3 ? "needs 3 earlier runs" : "within the spread");
             assertThat(found.getRunsCount()).isEqualTo(Math.min(i + 1, 21));
         }
     }
@@ -122,7 +126,14 @@ class RunHistorySimTest {
                             night.jar = "b".repeat(64);
                         }))
                         .getCode())
-                .contains("has changed");
+                .contains("differs from the usual run");
+    }
+
+    @Test
+    void namesChangedArguments() {
+        assertThat(compare(sixth(1, USUAL, night -> night.newLineMillis = 9_000))
+                        .getCode())
+                .matches("The code is the same as in the usual run, job-\\d\\. Changed arguments: wait\\.");
     }
 
     @Test
@@ -130,7 +141,7 @@ class RunHistorySimTest {
         assertThat(compare(sixth(1, USUAL, night -> night.maps = 2)).getWarningsList())
                 .containsExactly("The input has only 20 MB, against the usual 160 MB. Data may be missing.");
         assertThat(compare(run(night -> night.output = 0)).getWarningsList())
-                .containsExactly("The output has only 0 records, against the usual 4,000. Data may be missing.");
+                .containsExactly("The output has no records, against the usual 4,000. Data may be missing.");
     }
 
     @Test

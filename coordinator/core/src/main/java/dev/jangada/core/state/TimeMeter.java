@@ -11,11 +11,11 @@ import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.summary.TimeUse;
 import dev.jangada.core.summary.WorkerSpeeds;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -58,7 +58,7 @@ public final class TimeMeter {
     private TimeUse measure(Job job) {
         Set<Integer> undone = job.summaries().undone(Integer.MAX_VALUE);
         Map<Integer, StepDetails> details = job.summaries().details().stream()
-                .collect(Collectors.toMap(StepDetails::number, step -> step, (first, again) -> again));
+                .collect(Collectors.toMap(StepDetails::number, step -> step, (first, again) -> again, TreeMap::new));
         long active = 0;
         for (StepSummary step : job.summaries().steps()) {
             active += step.activeMillis();
@@ -67,9 +67,7 @@ public final class TimeMeter {
                 details.keySet().removeIf(number -> number >= step.number() && number <= step.lastNumber());
             }
         }
-        details.values().stream()
-                .sorted(Comparator.comparingInt(StepDetails::number))
-                .forEach(this::add);
+        details.values().forEach(this::add);
         long publishing = job.task(new TaskId(job.id(), TaskKind.PUBLISH, 0)).stream()
                 .flatMap(task -> task.attempts().stream())
                 .mapToLong(StepSummarizer::runMillis)

@@ -2,11 +2,11 @@ package dev.jangada.core.summary;
 
 import dev.jangada.core.Blob;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
@@ -47,7 +47,7 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
      * @param position that of the step that is running, or {@link Integer#MAX_VALUE}
      */
     public Set<Integer> undone(int position) {
-        Set<Integer> undone = new HashSet<>();
+        Set<Integer> undone = new TreeSet<>();
         int earliestLater = position;
         for (StepSummary step : steps.reversed()) {
             if (step.position() >= earliestLater) {

@@ -39,7 +39,7 @@ public interface RowTarget extends ExternalRows {
 
         WriteFormat.Writer<Object> open(OutputStream part) throws IOException;
 
-        /** Returns how another writer can make a part, if the table takes all values without a conversion or a check. */
+        /** Returns how another writer can make a part, if no value needs a conversion or a check. */
         Optional<Layout> layout();
     }
 

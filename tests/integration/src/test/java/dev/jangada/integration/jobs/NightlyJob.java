@@ -7,6 +7,7 @@ import dev.jangada.api.annotation.Check;
 import dev.jangada.api.annotation.SuppressCheck;
 import dev.jangada.pipe.CommandScope;
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 
 /** Waits for each line and for each value of a key. The argument {@code plant} gives it a reason to be slower. */
 @SuppressCheck(Check.HOST)
@@ -30,7 +31,7 @@ public final class NightlyJob implements JobDefinition {
                 .writeText();
     }
 
-    private static long lookUp(long number, String plant) throws IOException, InterruptedException {
+    private static long lookUp(long number, String plant) throws IOException {
         CommandScope task = CommandScope.current();
         if (plant.equals("REPEATED_WORK")
                 && task.task().index() == 0
@@ -38,19 +39,19 @@ public final class NightlyJob implements JobDefinition {
             pause(10_000, number);
             throw new IOException("the service has not answered");
         } else if (plant.equals("CODE")) {
-            Thread.sleep(10); // A locked table.
+            LockSupport.parkNanos(10_000_000); // A locked table.
         }
         boolean isSlow = plant.equals("SLOW_WORKER")
                 && task.scratchDirectory().toString().contains("/w1/");
         return pause(isSlow ? 20 : plant.equals("BLOCKER") ? 12 : 1, number);
     }
 
-    private static long score(long number) throws InterruptedException {
+    private static long score(long number) {
         return pause(10, number);
     }
 
-    private static long pause(long millis, long result) throws InterruptedException {
-        Thread.sleep(millis);
+    private static long pause(long millis, long result) {
+        LockSupport.parkNanos(millis * 1_000_000);
         return result;
     }
 }
