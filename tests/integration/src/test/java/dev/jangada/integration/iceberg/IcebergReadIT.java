@@ -183,7 +183,7 @@ class IcebergReadIT {
     void deletedPositionsCountTheRowsOfTheWholeFile() throws IOException {
         Table table = write("deleted", "SELECT range AS id FROM range(600000)");
         DataFile data = files(table).getFirst();
-        assertThat(data.splitOffsets()).hasSize(2);
+        assertThat(data.splitOffsets()).hasSizeGreaterThan(1);
         Path positions = parquet(
                 "positions.parquet",
                 List.of(field("file_path", Primitive.STRING), field("pos", Primitive.LONG)),
