@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests in a browser what the pages of an ended job show and offer: its output, its failure, and another run. */
 @Tag("processes")
+@LongForm
 class JobResultsIT {
     @RegisterExtension
     static final JangadaCluster cluster =
@@ -110,7 +111,6 @@ class JobResultsIT {
     }
 
     @Test
-    @LongForm
     void previewHasAllColumnsAndNamesItsBounds() throws IOException {
         String header = IntStream.rangeClosed(1, 60).mapToObj(at -> "c" + at).collect(Collectors.joining(","));
         String row = "null,," + "1,".repeat(57) + "x".repeat(300);
@@ -150,7 +150,6 @@ class JobResultsIT {
     }
 
     @Test
-    @LongForm
     void pythonJobShowsItsRecordItsArgumentsAndItsColumns() throws IOException {
         assertThat(python("1250\nn/a\n", "broken").out()).contains("ValueError");
         openLatest();
