@@ -68,7 +68,8 @@ public final class RunHistory {
                 .toList()
                 .get((earlier.size() - 1) / 2);
         long excess = run.elapsedMillis() - usual.elapsedMillis();
-        double spread = Math.max(MIN_MILLIS, Math.max(spread(Run::elapsedMillis), MIN_SHARE * usual.elapsedMillis()));
+        long minimum = Math.max(MIN_MILLIS, Math.round(MIN_SHARE * usual.elapsedMillis()));
+        long spread = Math.max(minimum, spread(Run::elapsedMillis));
         String took = "It took " + Phrases.duration(run.elapsedMillis());
         String usually =
                 "the usual " + Phrases.duration(usual.elapsedMillis()) + " of its last " + earlier.size() + " runs.";
